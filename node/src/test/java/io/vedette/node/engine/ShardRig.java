@@ -28,6 +28,7 @@ import io.vedette.node.engine.runtime.ShardMessage;
 import io.vedette.node.engine.runtime.ShardRuntime;
 import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.engine.socket.PortSettings;
+import io.vedette.node.engine.wait.WaitMessage;
 import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.settings.ServerDirectives;
@@ -104,6 +105,11 @@ public final class ShardRig {
 
   /** The calls to the replication port, with their arguments. */
   public final List<String> asked = new ArrayList<>();
+
+  /** Whether the messages of WAIT stay in {@link #heldWaitMessages} until a test delivers them. */
+  public boolean holdsWaitMessages;
+
+  public final ArrayDeque<WaitMessage> heldWaitMessages = new ArrayDeque<>();
 
   public final ConfigSet config = new ConfigSet(CopyDirectives.with(ServerDirectives.all()));
   public final Keyspace keyspace = new Keyspace(16, new Random(7), (database, key) -> {});
@@ -291,9 +297,28 @@ public final class ShardRig {
             ReplicationPort.class.getClassLoader(),
             new Class<?>[] {ReplicationPort.class},
             (proxy, method, arguments) -> {
+              if (method.getName().equals("tell")) {
+                tell((WaitMessage) arguments[0]);
+                return null;
+              }
               asked.add(method.getName() + Arrays.toString(arguments));
               return idle(method.getReturnType());
             });
+  }
+
+  private void tell(WaitMessage message) {
+    if (holdsWaitMessages) {
+      heldWaitMessages.add(message);
+    } else if (running) {
+      tasks.add(() -> handle(message));
+    } else {
+      inTurn(() -> handle(message));
+    }
+  }
+
+  /** Delivers the oldest of the {@link #heldWaitMessages}. */
+  public void deliverWaitMessage() {
+    inTurn(() -> handle(heldWaitMessages.remove()));
   }
 
   /** Returns a no-op stub whose boolean methods return true. */

@@ -15,7 +15,12 @@ public record WaiterId(Owner owner, long sessionId, long number) {
     PROXY,
     CONFIRMATION,
     TRANSACTION,
-    SLOT_FENCE
+    SLOT_FENCE;
+
+    /** Whether the owner's waits and results are {@link WaitMessage}s. */
+    public boolean usesMailbox() {
+      return this == CLIENT || this == PROXY;
+    }
   }
 
   public static WaiterId withoutSession(Owner owner, long number) {

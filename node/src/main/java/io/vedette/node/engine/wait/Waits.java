@@ -1,6 +1,5 @@
 package io.vedette.node.engine.wait;
 
-import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -8,18 +7,20 @@ import java.util.function.Predicate;
  * The one service with which a master waits for a replication offset. Confined to the shard's
  * thread.
  *
- * <p>{@link AwaitOffset} and {@link WaitResult} are handled in the shard's current turn instead of
- * passing through its mailbox. The request for acknowledgments therefore leaves together with the
- * batch's writes, and no role change can come between a command and its wait.
+ * <p>The waits of clients and proxies pass through the shard's mailbox as {@link WaitMessage}s. The
+ * waits of subsystems are steps of the shard's own work, so they start and end in its current turn.
  */
 public interface Waits {
   /** Sets the receiver of an owner's results. */
   void register(WaiterId.Owner owner, Consumer<WaitResult> receiver);
 
-  /** Starts a wait. If its condition is already met, the result arrives before this returns. */
-  void await(AwaitOffset request, long nowMs);
+  /** Sends the shard a client's or proxy's wait. Its GETACK still leaves with the current batch. */
+  void send(OffsetWait request);
 
-  /** Ends the matching waits without a result. */
+  /** Starts a subsystem's wait. If it is already met, the result arrives before this returns. */
+  void await(OffsetWait request, long nowMs);
+
+  /** Ends the matching waits without a result, even if one of their messages is in the mailbox. */
   void cancel(Predicate<WaiterId> selected);
 
   /** Asks the copies again for the progress that an owner's waits need. */
@@ -30,8 +31,8 @@ public interface Waits {
 
   boolean isMet(OffsetCondition condition, long offset);
 
-  /** Writes the reply of WAIT or WAITAOF: how many copies have reached the offset now. */
-  void writeCounts(OffsetCondition condition, long offset, ReplyBuffer reply);
+  /** Returns how many copies have reached the offset of a WAIT or WAITAOF now. */
+  WaitCounts counts(OffsetCondition condition, long offset);
 
   /** Adds a listener that runs after each acknowledgment of a replica. */
   void onAcknowledgment(Runnable listener);

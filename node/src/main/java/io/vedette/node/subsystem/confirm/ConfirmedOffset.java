@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.confirm;
 
 import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.engine.runtime.ShardClock;
-import io.vedette.node.engine.wait.AwaitOffset;
 import io.vedette.node.engine.wait.OffsetCondition;
+import io.vedette.node.engine.wait.OffsetWait;
 import io.vedette.node.engine.wait.ReplicatedStream;
 import io.vedette.node.engine.wait.WaiterId;
 import io.vedette.protocol.confirm.ConfirmPolicy;
@@ -60,9 +60,8 @@ final class ConfirmedOffset {
   void awaitWrites() {
     if (!isWaiting) {
       isWaiting = true;
-      AwaitOffset request =
-          new AwaitOffset(
-              waiter, stream.writtenOffset(), condition, AwaitOffset.NO_DEADLINE, false);
+      OffsetWait request =
+          new OffsetWait(waiter, stream.writtenOffset(), condition, OffsetWait.NO_DEADLINE, false);
       stream.waits().await(request, clock.monotonicMs());
     }
   }

@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.control;
 
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.wait.AwaitOffset;
 import io.vedette.node.engine.wait.OffsetCondition;
+import io.vedette.node.engine.wait.OffsetWait;
 import io.vedette.node.engine.wait.WaitResult;
 import io.vedette.node.engine.wait.WaiterId;
 import io.vedette.node.engine.wait.Waits;
@@ -76,10 +76,10 @@ final class ProxyWaits {
     x.reply().ok();
     if (waits.isMet(condition, offset)) {
       beginResult(waiter, x.reply());
-      waits.writeCounts(condition, offset, x.reply());
+      waits.counts(condition, offset).write(condition, x.reply());
     } else {
       long nowMs = copy.clock().monotonicMs();
-      waits.await(AwaitOffset.withTimeout(waiter, offset, condition, timeoutMs, nowMs), nowMs);
+      waits.send(OffsetWait.withTimeout(waiter, offset, condition, timeoutMs, nowMs));
     }
   }
 
@@ -97,11 +97,11 @@ final class ProxyWaits {
   }
 
   private void send(WaitResult result, ClientSocket socket) {
-    AwaitOffset request = result.request();
+    OffsetWait request = result.request();
     push.clear();
     beginResult(request.waiter(), push);
     switch (result.outcome()) {
-      case MET, TIMED_OUT -> waits.writeCounts(request.condition(), request.offset(), push);
+      case MET, TIMED_OUT -> result.counts().write(request.condition(), push);
       case AOF_DISABLED -> push.error(Refusals.WAITAOF_WITHOUT_AOF);
       case DEMOTED -> {
         // The proxy then asks the next master.

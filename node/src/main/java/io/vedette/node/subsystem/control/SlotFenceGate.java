@@ -3,8 +3,8 @@ package io.vedette.node.subsystem.control;
 import io.vedette.control.message.CopyCondition;
 import io.vedette.control.message.DiskHealth;
 import io.vedette.control.message.Fence;
-import io.vedette.node.engine.wait.AwaitOffset;
 import io.vedette.node.engine.wait.OffsetCondition;
+import io.vedette.node.engine.wait.OffsetWait;
 import io.vedette.node.engine.wait.Quorum;
 import io.vedette.node.engine.wait.ReplicatedStream;
 import io.vedette.node.engine.wait.WaitResult;
@@ -67,8 +67,7 @@ final class SlotFenceGate {
       stream
           .waits()
           .await(
-              new AwaitOffset(
-                  waiter, stream.writtenOffset(), condition, nowMs + MAX_WAIT_MS, false),
+              new OffsetWait(waiter, stream.writtenOffset(), condition, nowMs + MAX_WAIT_MS, false),
               nowMs);
     }
     return isDurable;

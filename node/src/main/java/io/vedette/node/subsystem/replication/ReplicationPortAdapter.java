@@ -6,6 +6,7 @@ import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.engine.runtime.ShardRuntime;
 import io.vedette.node.engine.runtime.SubsystemMessage;
+import io.vedette.node.engine.wait.WaitMessage;
 import io.vedette.node.subsystem.aof.backlog.BacklogActor;
 import io.vedette.node.subsystem.aof.backlog.BacklogEvent;
 import io.vedette.node.subsystem.aof.backlog.BacklogRange;
@@ -203,6 +204,11 @@ public final class ReplicationPortAdapter implements ReplicationPort {
         actor.tell(new SpillFileActor.Close());
       }
     };
+  }
+
+  @Override
+  public void tell(WaitMessage message) {
+    ports.inbox().tell(message);
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.engine.dispatch.ScriptScheduler;
 import io.vedette.node.engine.execution.CommandObserver;
 import io.vedette.node.engine.execution.ReplicationStreamExecutor;
+import io.vedette.node.engine.wait.WaitMessage;
 import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.stats.InfoSection;
 import io.vedette.node.stats.StatsSink;
@@ -89,6 +90,10 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
         .register(
             ReplicationMessage.class,
             message -> replication.on(message, copy.clock().monotonicMs()));
+    copy.messages()
+        .register(
+            WaitMessage.class,
+            message -> replication.waits().on(message, copy.clock().monotonicMs()));
     copy.settings()
         .subscribe(
             ReplicationDirectives.REPL_BACKLOG_SIZE,

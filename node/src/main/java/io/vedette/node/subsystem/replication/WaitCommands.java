@@ -1,8 +1,8 @@
 package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.wait.AwaitOffset;
 import io.vedette.node.engine.wait.OffsetCondition;
+import io.vedette.node.engine.wait.OffsetWait;
 import io.vedette.node.engine.wait.WaitResult;
 import io.vedette.node.engine.wait.WaiterId;
 import io.vedette.node.engine.wait.Waits;
@@ -92,19 +92,21 @@ final class WaitCommands {
     Session session = x.session();
     long offset = session.lastWriteOffset();
     if (waits.isMet(condition, offset) || !x.mayBlock()) {
-      waits.writeCounts(condition, offset, x.reply());
+      waits.counts(condition, offset).write(condition, x.reply());
       return;
     }
     long nowMs = copy.clock().monotonicMs();
     WaiterId waiter = new WaiterId(WaiterId.Owner.CLIENT, session.id(), 0);
-    AwaitOffset request = AwaitOffset.withTimeout(waiter, offset, condition, timeoutMs, nowMs);
+    OffsetWait request = OffsetWait.withTimeout(waiter, offset, condition, timeoutMs, nowMs);
     x.server().block(session);
     session.unblocker(
         new ClientUnblocker() {
           @Override
           public void timeOut() {
             waits.cancel(waiter::equals);
-            onResult(new WaitResult(request, WaitResult.Outcome.TIMED_OUT));
+            onResult(
+                new WaitResult(
+                    request, WaitResult.Outcome.TIMED_OUT, waits.counts(condition, offset)));
           }
 
           @Override
@@ -115,14 +117,14 @@ final class WaitCommands {
             sendReply(waiter);
           }
         });
-    waits.await(request, nowMs);
+    waits.send(request);
   }
 
   private void onResult(WaitResult result) {
-    AwaitOffset request = result.request();
+    OffsetWait request = result.request();
     reply.clear();
     switch (result.outcome()) {
-      case MET, TIMED_OUT -> waits.writeCounts(request.condition(), request.offset(), reply);
+      case MET, TIMED_OUT -> result.counts().write(request.condition(), reply);
       case DEMOTED -> reply.error(DEMOTED);
       case AOF_DISABLED -> reply.error(Refusals.WAITAOF_WITHOUT_AOF);
     }

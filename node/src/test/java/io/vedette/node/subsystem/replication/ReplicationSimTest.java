@@ -2,8 +2,9 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.wait.AwaitOffset;
 import io.vedette.node.engine.wait.OffsetCondition;
+import io.vedette.node.engine.wait.OffsetWait;
+import io.vedette.node.engine.wait.WaitMessage;
 import io.vedette.node.engine.wait.WaitResult;
 import io.vedette.node.engine.wait.WaiterId;
 import io.vedette.node.engine.wait.Waits;
@@ -11,7 +12,9 @@ import io.vedette.store.type.Types;
 import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +37,8 @@ class ReplicationSimTest {
     final ReplicationSimulation world;
     final List<SimCopy> copies = new ArrayList<>();
     final List<String> acknowledged = new ArrayList<>();
+    final Set<WaiterId> waiting = new HashSet<>();
+    final Set<String> races = new HashSet<>();
     private final List<String> awaitedKeys = new ArrayList<>();
     SimCopy master;
     long epoch = 1;
@@ -88,16 +93,47 @@ class ReplicationSimTest {
       awaitedKeys.add(write());
       Waits waits = master.replication.waits();
       waits.register(WaiterId.Owner.CLIENT, this::onWaitEnded);
-      WaiterId waiter = WaiterId.withoutSession(WaiterId.Owner.CLIENT, awaitedKeys.size() - 1);
+      WaiterId waiter = new WaiterId(WaiterId.Owner.CLIENT, world.nextId(), awaitedKeys.size() - 1);
       long offset = master.replication.offset();
-      waits.await(
-          AwaitOffset.withTimeout(waiter, offset, new OffsetCondition.Applied(1), 500, world.nowMs),
-          world.nowMs);
+      waiting.add(waiter);
+      waits.send(
+          OffsetWait.withTimeout(waiter, offset, new OffsetCondition.Applied(1), 500, world.nowMs));
+      master.replication.afterBatch();
+      switch (world.random.nextInt(12)) {
+        case 0 -> interrupt();
+        case 1 -> {
+          for (int ms = 0; ms < 20 && !(master.mailbox.peek() instanceof WaitResult); ms++) {
+            world.run(1);
+          }
+          interrupt();
+        }
+        default -> {}
+      }
+    }
+
+    /** Lets a failover or a disconnect overtake the next message in the master's mailbox. */
+    private void interrupt() {
+      WaitMessage next = master.mailbox.peek();
+      if (next == null) {
+        return;
+      }
+      boolean isFailover = world.random.nextBoolean();
+      races.add(
+          (isFailover ? "failover" : "disconnect") + " before " + next.getClass().getSimpleName());
+      if (isFailover) {
+        failOver();
+      } else {
+        waiting.remove(next.request().waiter());
+        master.replication.disconnected(next.request().waiter().sessionId());
+      }
     }
 
     private void onWaitEnded(WaitResult result) {
+      WaiterId waiter = result.request().waiter();
+      assertThat(waiting.remove(waiter)).as("%s still waits in %s", waiter, seed).isTrue();
       if (result.outcome() == WaitResult.Outcome.MET) {
-        acknowledged.add(awaitedKeys.get((int) result.request().waiter().number()));
+        assertThat(result.counts().replicas()).isPositive();
+        acknowledged.add(awaitedKeys.get((int) waiter.number()));
       }
     }
 
@@ -144,6 +180,7 @@ class ReplicationSimTest {
       schedule.step();
     }
     schedule.finish();
+    assertThat(schedule.waiting).as(schedule::describe).isEmpty();
     SimCopy master = schedule.master;
     for (String key : schedule.acknowledged) {
       assertThat(master.holds(key)).as("%s in %s", key, schedule.describe()).isTrue();
@@ -165,12 +202,14 @@ class ReplicationSimTest {
     long full = 0;
     long partial = 0;
     long acknowledged = 0;
+    Set<String> races = new HashSet<>();
     for (long seed = 1; seed <= 20; seed++) {
       Schedule schedule = new Schedule(seed);
       for (int i = 0; i < STEPS; i++) {
         schedule.step();
       }
       schedule.finish();
+      races.addAll(schedule.races);
       acknowledged += schedule.acknowledged.size();
       for (SimCopy copy : schedule.copies) {
         full += copy.replication.replicas().fullResyncs();
@@ -180,5 +219,11 @@ class ReplicationSimTest {
     assertThat(full).isGreaterThan(40);
     assertThat(partial).isGreaterThan(60);
     assertThat(acknowledged).isGreaterThan(100);
+    assertThat(races)
+        .containsExactlyInAnyOrder(
+            "failover before AwaitOffset",
+            "failover before WaitResult",
+            "disconnect before AwaitOffset",
+            "disconnect before WaitResult");
   }
 }

@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.replication;
 
 import io.vedette.node.engine.execution.ReplicatedCommandExecutor;
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
+import io.vedette.node.engine.wait.WaitMessage;
 import io.vedette.node.subsystem.aof.backlog.BacklogRange;
 import io.vedette.node.subsystem.replication.common.LinkEvent;
 import io.vedette.node.subsystem.replication.common.MasterTarget;
@@ -29,8 +30,10 @@ import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotLoader;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 
@@ -39,6 +42,10 @@ import java.util.Random;
  * simulated sockets.
  */
 final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
+  /** Long enough for acknowledgments and faults to overtake a message. */
+  private static final long MAILBOX_DELAY_MS = 2;
+
+  final Deque<WaitMessage> mailbox = new ArrayDeque<>();
   final Endpoint endpoint;
   final Replication replication;
   final Keyspace keyspace;
@@ -281,6 +288,17 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
     owned.onBytes = bytes -> link.tell(new ReplicaLinkMessage.Received(bytes));
     owned.onWritable = () -> link.tell(ReplicaLinkMessage.Writable.INSTANCE);
     return link;
+  }
+
+  @Override
+  public void tell(WaitMessage message) {
+    mailbox.add(message);
+    world.after(
+        MAILBOX_DELAY_MS,
+        () -> {
+          replication.waits().on(mailbox.remove(), world.nowMs);
+          replication.afterBatch();
+        });
   }
 
   @Override

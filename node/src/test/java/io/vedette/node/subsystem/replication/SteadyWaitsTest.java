@@ -2,8 +2,8 @@ package io.vedette.node.subsystem.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.engine.wait.AwaitOffset;
 import io.vedette.node.engine.wait.OffsetCondition;
+import io.vedette.node.engine.wait.OffsetWait;
 import io.vedette.node.engine.wait.WaitResult;
 import io.vedette.node.engine.wait.WaiterId;
 import io.vedette.node.engine.wait.Waits;
@@ -29,7 +29,7 @@ class SteadyWaitsTest {
         result -> confirmed += result.outcome() == WaitResult.Outcome.MET ? 1 : 0);
     WaiterId waiter = WaiterId.withoutSession(WaiterId.Owner.CLIENT, 0);
     long offset = master.replication.writtenOffset();
-    waits.await(AwaitOffset.withTimeout(waiter, offset, condition, 0, world.nowMs), world.nowMs);
+    waits.send(OffsetWait.withTimeout(waiter, offset, condition, 0, world.nowMs));
     master.replication.afterBatch();
   }
 

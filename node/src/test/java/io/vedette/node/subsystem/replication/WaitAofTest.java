@@ -177,6 +177,30 @@ class WaitAofTest {
   }
 
   @Test
+  void disablingTheAofEndsAQueuedRequest() {
+    rig.holdsWaitMessages = true;
+    client.send("SET a 1");
+    client.send("WAITAOF 1 0 0");
+    disk.enabled = false;
+    rig.replication.onAofDisabled();
+    rig.deliverWaitMessage();
+    rig.deliverWaitMessage();
+    assertThat(client.take()).isEqualTo(NO_FILE);
+  }
+
+  @Test
+  void aQueuedResultOmitsTheLocalFsyncOnceTheLeaseIsLost() {
+    client.send("SET a 1");
+    disk.durable = rig.log.offset();
+    client.send("WAITAOF 1 1 100");
+    rig.holdsWaitMessages = true;
+    rig.replication.tick(rig.nowMs += 100);
+    rig.replication.ackGate().requireLease(() -> false);
+    rig.deliverWaitMessage();
+    assertThat(client.take()).isEqualTo("*2 :0 :0");
+  }
+
+  @Test
   void demotionUnblocksWaitersAndAReplicaRejectsWaitAof() {
     client.send("SET a 1");
     assertThat(client.send("WAITAOF 1 0 0")).isEmpty();

@@ -1,6 +1,7 @@
 package io.vedette.tests.simulation.server;
 
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
+import io.vedette.node.engine.wait.WaitMessage;
 import io.vedette.node.subsystem.aof.backlog.AofBacklogReader;
 import io.vedette.node.subsystem.aof.backlog.AofBacklogReaderAccess;
 import io.vedette.node.subsystem.aof.backlog.BacklogEvent;
@@ -128,6 +129,11 @@ final class SimReplicationPort implements ReplicationPort {
         schedule(0, new ReplicationMessage.Spill(sessionId, event));
       }
     };
+  }
+
+  @Override
+  public void tell(WaitMessage message) {
+    copy.tell(message);
   }
 
   @Override

@@ -14,7 +14,7 @@ import java.util.Optional;
  * WAIT ----> AwaitOffset
  *            LogAppended --------> SET, GETACK ----> FromMaster ---------> applies the stream
  *            ReplicaAck &lt;--------- parses &lt;--------- REPLCONF ACK &lt;------- Acknowledge
- * :1   &lt;---- (or WaitTimedOut)
+ * :1   &lt;---- WaitResult (also after WaitTimedOut)
  * </pre>
  *
  * <p>Offsets count the bytes of the replication stream.

@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.replication.common;
 
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
+import io.vedette.node.engine.wait.WaitMessage;
 import io.vedette.node.subsystem.aof.backlog.BacklogRange;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.ClientSocket;
@@ -69,6 +70,9 @@ public interface ReplicationPort {
 
   /** Starts a {@code ReplicaLink}, which owns the socket from now on. */
   ChildActorsAdapter.Child<ReplicaLinkMessage> openReplicaLink(long sessionId, ClientSocket socket);
+
+  /** Puts a message into the shard's own mailbox. */
+  void tell(WaitMessage message);
 
   /** Sends the shard a message after a delay. Even without a delay, socket I/O comes first. */
   void schedule(long delayMs, ReplicationMessage message);

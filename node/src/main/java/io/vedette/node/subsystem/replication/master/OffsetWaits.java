@@ -1,7 +1,10 @@
 package io.vedette.node.subsystem.replication.master;
 
-import io.vedette.node.engine.wait.AwaitOffset;
 import io.vedette.node.engine.wait.OffsetCondition;
+import io.vedette.node.engine.wait.OffsetWait;
+import io.vedette.node.engine.wait.WaitCounts;
+import io.vedette.node.engine.wait.WaitMessage;
+import io.vedette.node.engine.wait.WaitMessage.AwaitOffset;
 import io.vedette.node.engine.wait.WaitResult;
 import io.vedette.node.engine.wait.WaitResult.Outcome;
 import io.vedette.node.engine.wait.WaiterId;
@@ -10,7 +13,6 @@ import io.vedette.node.engine.wait.Waits;
 import io.vedette.node.subsystem.replication.common.ReplicationMessage;
 import io.vedette.node.subsystem.replication.common.ReplicationPort;
 import io.vedette.node.subsystem.replication.common.ReplicationState;
-import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,13 +38,16 @@ public final class OffsetWaits implements Waits {
   /** Indexed by the ordinal of their kind. */
   private final AckRequests[] ackRequests;
 
-  private final List<AwaitOffset> pending = new ArrayList<>();
+  private final List<OffsetWait> pending = new ArrayList<>();
+
+  /** The messages in the mailbox that still belong to a current wait. All others are dropped. */
+  private final ArrayDeque<WaitMessage> inMailbox = new ArrayDeque<>();
 
   /** Results that are not delivered yet. A receiver may start or cancel other waits. */
   private final ArrayDeque<WaitResult> ended = new ArrayDeque<>();
 
   /** When the one timer of all waits fires. */
-  private long timerMs = AwaitOffset.NO_DEADLINE;
+  private long timerMs = OffsetWait.NO_DEADLINE;
 
   private long tickedAtMs;
 
@@ -74,27 +79,91 @@ public final class OffsetWaits implements Waits {
   }
 
   @Override
-  public void await(AwaitOffset request, long nowMs) {
-    if (isMet(request.condition(), request.offset())) {
-      deliver(new WaitResult(request, Outcome.MET));
+  public void send(OffsetWait request) {
+    request(request.condition(), request.offset());
+    post(new AwaitOffset(request, state.history().id(), state.isReplica()));
+  }
+
+  private void post(WaitMessage message) {
+    inMailbox.add(message);
+    port.tell(message);
+  }
+
+  public void on(WaitMessage message, long nowMs) {
+    // Compare identities, because a client's next wait can equal one that was canceled.
+    if (inMailbox.peek() == message) {
+      inMailbox.remove();
+    } else if (!inMailbox.removeIf(current -> current == message)) {
       return;
+    }
+    switch (message) {
+      case AwaitOffset(OffsetWait request, String historyId, boolean isReplica) -> {
+        if (isReplica == state.isReplica() && historyId.equals(state.history().id())) {
+          start(request, nowMs);
+        } else {
+          publish(result(request, Outcome.DEMOTED));
+        }
+      }
+      case WaitResult result -> onResult(result, nowMs);
+    }
+  }
+
+  /** Without a lease, a met wait goes on, and the master's own fsync does not count. */
+  private void onResult(WaitResult result, long nowMs) {
+    if (gate.tryPass()) {
+      deliver(result);
+    } else if (result.outcome() == Outcome.MET) {
+      start(result.request(), nowMs);
+    } else {
+      WaitCounts counts = new WaitCounts(0, result.counts().replicas());
+      deliver(new WaitResult(result.request(), result.outcome(), counts));
+    }
+  }
+
+  @Override
+  public void await(OffsetWait request, long nowMs) {
+    if (start(request, nowMs) && !request.isLazy()) {
+      request(request.condition(), request.offset());
+    }
+  }
+
+  /** Returns false if the wait is already met. */
+  private boolean start(OffsetWait request, long nowMs) {
+    if (isMet(request)) {
+      publish(result(request, Outcome.MET));
+      return false;
     }
     pending.add(request);
     startTimer(request.deadlineMs(), nowMs);
-    if (!request.isLazy()) {
-      request(request.condition(), request.offset());
-    }
+    return true;
+  }
+
+  private boolean isMet(OffsetWait request) {
+    return isMet(request.condition(), request.offset())
+        && (!usesMailbox(request) || gate.tryPass());
+  }
+
+  private static boolean usesMailbox(OffsetWait request) {
+    return request.waiter().owner().usesMailbox();
+  }
+
+  private WaitResult result(OffsetWait request, Outcome outcome) {
+    return new WaitResult(
+        request,
+        outcome,
+        usesMailbox(request) ? counts(request.condition(), request.offset()) : WaitCounts.NONE);
   }
 
   @Override
   public void cancel(Predicate<WaiterId> selected) {
     pending.removeIf(request -> selected.test(request.waiter()));
+    inMailbox.removeIf(message -> selected.test(message.request().waiter()));
     ended.removeIf(result -> selected.test(result.request().waiter()));
   }
 
   @Override
   public void repeatRequests(Owner owner) {
-    for (AwaitOffset request : pending) {
+    for (OffsetWait request : pending) {
       if (request.waiter().owner() == owner) {
         request(request.condition(), request.offset());
       }
@@ -116,13 +185,13 @@ public final class OffsetWaits implements Waits {
   }
 
   @Override
-  public void writeCounts(OffsetCondition condition, long offset, ReplyBuffer reply) {
-    progress.writeCounts(condition, offset, reply);
+  public WaitCounts counts(OffsetCondition condition, long offset) {
+    return progress.counts(condition, offset);
   }
 
   /** Appends the acknowledgment requests that the waits of this batch need. */
   public void afterBatch() {
-    if (pending.isEmpty()) {
+    if (pending.isEmpty() && inMailbox.isEmpty()) {
       return;
     }
     for (AckRequests requests : ackRequests) {
@@ -137,8 +206,14 @@ public final class OffsetWaits implements Waits {
   }
 
   private boolean isNeeded(AckRequests.Kind kind) {
-    for (AwaitOffset request : pending) {
+    for (OffsetWait request : pending) {
       if (progress.neededAck(request.condition()) == kind) {
+        return true;
+      }
+    }
+    for (WaitMessage message : inMailbox) {
+      if (message instanceof AwaitOffset
+          && progress.neededAck(message.request().condition()) == kind) {
         return true;
       }
     }
@@ -173,18 +248,18 @@ public final class OffsetWaits implements Waits {
 
   /** Ends the waits that are met or overdue. */
   public void recheck(long nowMs) {
-    AwaitOffset unmet = null;
+    OffsetWait unmet = null;
     int kept = 0;
-    for (AwaitOffset request : pending) {
+    for (OffsetWait request : pending) {
       // Many transactions can wait for the same condition, at ascending offsets.
       boolean isBehindUnmet =
           unmet != null
               && request.offset() >= unmet.offset()
               && request.condition().equals(unmet.condition());
-      if (!isBehindUnmet && isMet(request.condition(), request.offset())) {
-        ended.add(new WaitResult(request, Outcome.MET));
+      if (!isBehindUnmet && isMet(request)) {
+        ended.add(result(request, Outcome.MET));
       } else if (nowMs >= request.deadlineMs()) {
-        ended.add(new WaitResult(request, Outcome.TIMED_OUT));
+        ended.add(result(request, Outcome.TIMED_OUT));
       } else {
         unmet = request;
         pending.set(kept++, request);
@@ -202,7 +277,7 @@ public final class OffsetWaits implements Waits {
     for (AckRequests requests : ackRequests) {
       requests.tick(nowMs);
     }
-    for (AwaitOffset request : pending) {
+    for (OffsetWait request : pending) {
       progress.onUnmet(request.condition(), request.offset());
     }
     onTimer(nowMs);
@@ -211,9 +286,9 @@ public final class OffsetWaits implements Waits {
   public void onTimer(long nowMs) {
     recheck(nowMs);
     if (nowMs >= timerMs) {
-      timerMs = AwaitOffset.NO_DEADLINE;
+      timerMs = OffsetWait.NO_DEADLINE;
       pending.stream()
-          .mapToLong(AwaitOffset::deadlineMs)
+          .mapToLong(OffsetWait::deadlineMs)
           .min()
           .ifPresent(deadlineMs -> startTimer(deadlineMs, nowMs));
     }
@@ -247,15 +322,26 @@ public final class OffsetWaits implements Waits {
         Outcome.AOF_DISABLED);
   }
 
-  private void end(Predicate<AwaitOffset> selected, Outcome outcome) {
-    pending.removeIf(
-        request -> selected.test(request) && ended.add(new WaitResult(request, outcome)));
+  private void end(Predicate<OffsetWait> selected, Outcome outcome) {
+    Predicate<OffsetWait> tryEnd =
+        request -> selected.test(request) && ended.add(result(request, outcome));
+    pending.removeIf(tryEnd);
+    inMailbox.removeIf(message -> tryEnd.test(message.request()));
     deliverEnded();
   }
 
   private void deliverEnded() {
     while (!ended.isEmpty()) {
-      deliver(ended.remove());
+      publish(ended.remove());
+    }
+  }
+
+  private void publish(WaitResult result) {
+    // A demotion closes the connections in this turn, so its error cannot wait in the mailbox.
+    if (usesMailbox(result.request()) && result.outcome() != Outcome.DEMOTED) {
+      post(result);
+    } else {
+      deliver(result);
     }
   }
 

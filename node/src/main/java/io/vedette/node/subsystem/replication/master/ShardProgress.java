@@ -6,9 +6,9 @@ import io.vedette.node.engine.wait.OffsetCondition.Confirmed;
 import io.vedette.node.engine.wait.OffsetCondition.Fsynced;
 import io.vedette.node.engine.wait.OffsetCondition.MajorityDurable;
 import io.vedette.node.engine.wait.OffsetCondition.Persisted;
+import io.vedette.node.engine.wait.WaitCounts;
 import io.vedette.node.subsystem.replication.common.ReplicationState;
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.function.Predicate;
 
 /**
@@ -129,13 +129,9 @@ public final class ShardProgress {
     }
   }
 
-  void writeCounts(OffsetCondition condition, long offset, ReplyBuffer reply) {
-    if (condition instanceof Fsynced) {
-      reply.array(2);
-      reply.integer(localFsyncs(offset));
-      reply.integer(replicas.fsynced(offset));
-    } else {
-      reply.integer(replicas.acknowledged(offset));
-    }
+  WaitCounts counts(OffsetCondition condition, long offset) {
+    return condition instanceof Fsynced
+        ? new WaitCounts(localFsyncs(offset), replicas.fsynced(offset))
+        : new WaitCounts(0, replicas.acknowledged(offset));
   }
 }

@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.transaction.common;
 
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.engine.wait.AwaitOffset;
 import io.vedette.node.engine.wait.OffsetCondition;
 import io.vedette.node.engine.wait.OffsetCondition.Confirmed;
 import io.vedette.node.engine.wait.OffsetCondition.MajorityDurable;
+import io.vedette.node.engine.wait.OffsetWait;
 import io.vedette.node.engine.wait.ReplicatedStream;
 import io.vedette.node.engine.wait.WaitResult;
 import io.vedette.node.engine.wait.WaiterId;
@@ -59,7 +59,7 @@ public final class DurableSteps {
 
   /** Waits until a majority has everything that was written so far. */
   public void awaitMajority(Runnable action) {
-    await(new Step(MAJORITY, action), stream.writtenOffset(), AwaitOffset.NO_DEADLINE, false);
+    await(new Step(MAJORITY, action), stream.writtenOffset(), OffsetWait.NO_DEADLINE, false);
   }
 
   /**
@@ -67,7 +67,7 @@ public final class DurableSteps {
    * client is waiting.
    */
   public void awaitMajorityLazily(Runnable action) {
-    await(new Step(MAJORITY, action), stream.writtenOffset(), AwaitOffset.NO_DEADLINE, true);
+    await(new Step(MAJORITY, action), stream.writtenOffset(), OffsetWait.NO_DEADLINE, true);
   }
 
   /**
@@ -104,7 +104,7 @@ public final class DurableSteps {
     WaiterId waiter = WaiterId.withoutSession(WaiterId.Owner.TRANSACTION, ++lastNumber);
     waiting.put(lastNumber, step);
     waits.await(
-        new AwaitOffset(waiter, offset, step.condition, deadlineMs, isLazy),
+        new OffsetWait(waiter, offset, step.condition, deadlineMs, isLazy),
         copy.clock().monotonicMs());
   }
 

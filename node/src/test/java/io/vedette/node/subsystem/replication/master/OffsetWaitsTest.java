@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
-import io.vedette.node.engine.wait.AwaitOffset;
 import io.vedette.node.engine.wait.OffsetCondition;
 import io.vedette.node.engine.wait.OffsetCondition.Applied;
 import io.vedette.node.engine.wait.OffsetCondition.Fsynced;
+import io.vedette.node.engine.wait.OffsetWait;
 import io.vedette.node.engine.wait.WaiterId;
 import io.vedette.node.engine.wait.WaiterId.Owner;
 import io.vedette.node.engine.wait.Waits;
@@ -33,7 +33,7 @@ class OffsetWaitsTest {
   @BeforeEach
   void connectAReplicaAndWrite() {
     waits.register(
-        Owner.PROXY,
+        Owner.SLOT_FENCE,
         result -> results.add(result.request().waiter().number() + " " + result.outcome()));
     String history = rig.replication.history().id();
     rig.replication.requests().psync(REPLICA, "host", ShardRig.unread(), history, 1, rig.nowMs);
@@ -42,12 +42,12 @@ class OffsetWaitsTest {
   }
 
   private static WaiterId waiter(long number) {
-    return WaiterId.withoutSession(Owner.PROXY, number);
+    return WaiterId.withoutSession(Owner.SLOT_FENCE, number);
   }
 
   private void await(long number, long at, OffsetCondition condition, long timeoutMs) {
     waits.await(
-        AwaitOffset.withTimeout(waiter(number), at, condition, timeoutMs, rig.nowMs), rig.nowMs);
+        OffsetWait.withTimeout(waiter(number), at, condition, timeoutMs, rig.nowMs), rig.nowMs);
   }
 
   private void acknowledge(long applied, long fsynced) {
@@ -123,11 +123,10 @@ class OffsetWaitsTest {
   @Test
   void aLazyWaitSendsGetAckOnlyWhenItsOwnerRepeatsRequests() {
     waits.await(
-        new AwaitOffset(waiter(1), offset, new Applied(1), AwaitOffset.NO_DEADLINE, true),
-        rig.nowMs);
+        new OffsetWait(waiter(1), offset, new Applied(1), OffsetWait.NO_DEADLINE, true), rig.nowMs);
     waits.repeatRequests(Owner.TRANSACTION);
     assertThat(requestedBytes()).isZero();
-    waits.repeatRequests(Owner.PROXY);
+    waits.repeatRequests(Owner.SLOT_FENCE);
     assertThat(requestedBytes()).isEqualTo(GETACK_BYTES);
   }
 
@@ -142,9 +141,9 @@ class OffsetWaitsTest {
 
   @Test
   void aWaitCancelledByAnEarlierWaitsCallbackGetsNoResult() {
-    waits.register(Owner.CLIENT, _ -> waits.cancel(waiter(1)::equals));
-    WaiterId first = WaiterId.withoutSession(Owner.CLIENT, 0);
-    waits.await(AwaitOffset.withTimeout(first, offset, new Applied(1), 0, rig.nowMs), rig.nowMs);
+    waits.register(Owner.TRANSACTION, _ -> waits.cancel(waiter(1)::equals));
+    WaiterId first = WaiterId.withoutSession(Owner.TRANSACTION, 0);
+    waits.await(OffsetWait.withTimeout(first, offset, new Applied(1), 0, rig.nowMs), rig.nowMs);
     await(1, offset, new Applied(1), 0);
     await(2, offset, new Applied(1), 0);
     acknowledge(offset, -1);
