@@ -60,7 +60,7 @@ final class SimCopy implements ShardClock, CopyHost {
 
   private static final long SCRIPT_SLICE_US = 100_000;
 
-  private static final ProcessInfo FACTS = new JvmProcessInfo("simulated", "", Supervision.NO);
+  static final ProcessInfo FACTS = new JvmProcessInfo("simulated", "", Supervision.NO);
 
   /** Runs the code of a simulated adapter in order with the copy's other messages. */
   private record Step(Runnable action) implements SubsystemMessage {}
@@ -70,6 +70,7 @@ final class SimCopy implements ShardClock, CopyHost {
   private final Endpoint port;
   private final PortSettings portSettings;
   private final Keyspace keyspace;
+  private final ShardCopyContext context;
   private final CopyAssembly parts;
   private final ShardMessageHandler duties;
   private final Deque<Runnable> diskTasks = new ArrayDeque<>();
@@ -116,6 +117,7 @@ final class SimCopy implements ShardClock, CopyHost {
             Optional.of(new SimLoader(this)),
             Optional.of(node.crashRecord(shard)),
             false);
+    this.context = copy;
     this.parts = new CopyAssembly(copy, environment, adapters);
 
     this.duties = parts.start();
@@ -207,6 +209,10 @@ final class SimCopy implements ShardClock, CopyHost {
 
   Keyspace keyspace() {
     return keyspace;
+  }
+
+  ShardCopyContext context() {
+    return context;
   }
 
   CopyAssembly parts() {

@@ -193,6 +193,10 @@ public final class SimNode extends SimStatefulProcess {
     return role.epoch() == shard.epoch() && role.admissionRefusal(monotonicMs()) == null;
   }
 
+  SimCopy copy(String shard) {
+    return copies.get(shard);
+  }
+
   /** The copies that run and have loaded their files. */
   public List<CopyInspector> loadedCopies() {
     return copies.values().stream()
