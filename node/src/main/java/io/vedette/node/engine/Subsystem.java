@@ -12,9 +12,9 @@ import java.util.Optional;
  * that it needs, registers its commands and subscribes to its directives. Confined to the shard's
  * thread.
  *
- * <p>To add a subsystem, create a package below {@code subsystem} and construct it in {@code
- * CopyAssembly}, which also sets the order of the hooks. If it has directives or metrics, list its
- * {@link SubsystemDescriptor} in {@code CopySubsystems}.
+ * <p>To add a subsystem, create a package below {@code subsystem}, construct it in one of the
+ * groups of {@code CopyAssembly}, and add it to {@code HookOrder}. If it has directives or metrics,
+ * list its {@link SubsystemDescriptor} in {@code CopySubsystems}.
  */
 public interface Subsystem {
   /**
