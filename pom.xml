@@ -387,7 +387,6 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Follows Surefire, because the profile named-tests adds a check of its reports to the same phase. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
@@ -420,45 +419,32 @@
           <name>test</name>
         </property>
       </activation>
+      <properties>
+        <!-- A format that find(1) reads on Linux and macOS. -->
+        <maven.build.timestamp.format>yyyy-MM-dd HH:mm:ss 'UTC'</maven.build.timestamp.format>
+      </properties>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-enforcer-plugin</artifactId>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>a-named-test-has-run</id>
                 <phase>test</phase>
                 <goals>
-                  <goal>enforce</goal>
+                  <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <rules>
-                    <evaluateBeanshell>
-                      <!-- The last module looks for a test report of this build in all modules. -->
-                      <condition><![CDATA[
-                        boolean hasNewReport(File directory) {
-                          File reports = new File(directory, "target/surefire-reports");
-                          if (reports.isDirectory()) {
-                            for (File report : reports.listFiles()) {
-                              if (report.getName().startsWith("TEST-")
-                                  && report.lastModified() >= ${session.request.startTime.time}L) return true;
-                            }
-                          }
-                          if (new File(directory, "pom.xml").isFile()) {
-                            for (File child : directory.listFiles()) {
-                              if (hasNewReport(child)) return true;
-                            }
-                          }
-                          return false;
-                        }
-                        "${skipTests}".equals("true")
-                            || !"${reactorProjects}".endsWith("${project.basedir}/pom.xml]")
-                            || hasNewReport(new File("${maven.multiModuleProjectDirectory}"))
-                      ]]></condition>
-                      <message>No test matches -Dtest=${test} in the selected modules.</message>
-                    </evaluateBeanshell>
-                  </rules>
+                  <skip>${skipTests}</skip>
+                  <executable>${maven.multiModuleProjectDirectory}/deploy/rules/require-named-test.sh</executable>
+                  <arguments>
+                    <argument>${test}</argument>
+                    <argument>${maven.build.timestamp}</argument>
+                    <argument>${project.basedir}/pom.xml</argument>
+                    <argument>modules: ${reactorProjects}</argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>
