@@ -59,7 +59,7 @@ final class RingBypass {
     return isSupported ? new RingBypass(channel) : null;
   }
 
-  private static Field findRingField() {
+  static Field findRingField() {
     try {
       Field field = IoUringSocketChannel.class.getSuperclass().getDeclaredField("bufferRing");
       field.setAccessible(true);

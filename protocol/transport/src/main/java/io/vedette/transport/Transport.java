@@ -314,19 +314,27 @@ public enum Transport {
    */
   private static Channel adoptByIoUring(int descriptor) throws IOException {
     try {
-      Class<?> socketType = Class.forName("io.netty.channel.uring.LinuxSocket");
-      Constructor<?> socket = socketType.getDeclaredConstructor(int.class);
-      Constructor<?> channel =
-          IoUringSocketChannel.class.getDeclaredConstructor(Channel.class, socketType);
-      socket.setAccessible(true);
-      channel.setAccessible(true);
-      Channel adopted = (Channel) channel.newInstance(null, socket.newInstance(descriptor));
+      Constructor<?>[] constructors = findIoUringConstructors();
+      Object socket = constructors[0].newInstance(descriptor);
+      Channel adopted = (Channel) constructors[1].newInstance(null, socket);
       ReceiveRing.use(adopted.config());
       return adopted;
     } catch (ReflectiveOperationException | RuntimeException e) {
       throw new IOException(
           "the io_uring transport cannot adopt a socket from another process: " + e, e);
     }
+  }
+
+  /** Returns the constructors of an io_uring socket and of its channel. Needs no io_uring. */
+  static Constructor<?>[] findIoUringConstructors() throws ReflectiveOperationException {
+    ClassLoader loader = IoUringSocketChannel.class.getClassLoader();
+    Class<?> socket = Class.forName("io.netty.channel.uring.LinuxSocket", false, loader);
+    Constructor<?>[] constructors = {
+      socket.getDeclaredConstructor(int.class),
+      IoUringSocketChannel.class.getDeclaredConstructor(Channel.class, socket)
+    };
+    Constructor.setAccessible(constructors, true);
+    return constructors;
   }
 
   /** Returns a bootstrap for outgoing connections with {@code TCP_NODELAY}. */
