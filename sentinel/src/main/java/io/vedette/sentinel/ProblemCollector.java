@@ -13,6 +13,7 @@ import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.dashboard.NodeStatsCache;
 import io.vedette.sentinel.view.ClusterDiagnosis;
+import io.vedette.sentinel.view.FaultTolerance;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.ArrayList;
@@ -68,6 +69,22 @@ final class ProblemCollector {
               return ClusterDiagnosis.of(
                   views, control.backupStatus(), control.siteStatus(), reported);
             },
+            worker);
+  }
+
+  /** See {@link SentinelControl#faultTolerance}. */
+  CompletableFuture<List<String>> faultTolerance(SentinelViews views) {
+    return settings
+        .fetch(nodesAndProxies(views))
+        .thenApplyAsync(
+            byName ->
+                ComparedSettings.agreed(byName)
+                    .filter(_ -> views.group().hasMajority() && !views.topology().isNone())
+                    .map(
+                        it ->
+                            new FaultTolerance(views.failureModel(), it)
+                                .describe(control.backupStatus()))
+                    .orElse(List.of()),
             worker);
   }
 

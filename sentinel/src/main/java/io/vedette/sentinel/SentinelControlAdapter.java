@@ -101,6 +101,11 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   }
 
   @Override
+  public CompletableFuture<List<String>> faultTolerance(SentinelViews views) {
+    return problems.faultTolerance(views);
+  }
+
+  @Override
   public List<HistoryEntry> history() {
     return history.entries();
   }

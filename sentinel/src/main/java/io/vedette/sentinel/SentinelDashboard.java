@@ -101,14 +101,18 @@ final class SentinelDashboard implements DashboardSource {
 
   @Override
   public CompletionStage<String> stats(DashboardViewer viewer) {
-    record Seen(Map<String, Object> stats, Map<String, Endpoint> nodes) {}
+    record Seen(Map<String, Object> stats, SentinelViews views) {}
     return SentinelRoutes.diagnose(
-            control,
-            (views, problems) -> new Seen(ClusterStatsJson.of(views, problems), nodes(views)))
+            control, (views, problems) -> new Seen(ClusterStatsJson.of(views, problems), views))
         .thenCompose(
             seen ->
-                use.look(seen.nodes())
-                    .thenApply(known -> Json.write(complete(viewer, seen.stats(), known))));
+                use.look(nodes(seen.views()))
+                    .thenCombine(
+                        control.faultTolerance(seen.views()),
+                        (known, tolerance) -> {
+                          seen.stats().put("survives", tolerance);
+                          return Json.write(complete(viewer, seen.stats(), known));
+                        }));
   }
 
   /** Returns the control addresses of the live nodes, by name. */

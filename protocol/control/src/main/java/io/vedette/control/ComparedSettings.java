@@ -7,6 +7,7 @@ import io.vedette.runtime.config.ConfigSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -94,6 +95,29 @@ public final class ComparedSettings {
    * @param replies the replies to the query, by process name
    */
   public static List<Problem> compare(Map<String, String> replies) {
+    return membersByValue(replies).entrySet().stream()
+        .filter(it -> it.getValue().size() > 1)
+        .map(it -> difference(it.getKey(), it.getValue()))
+        .toList();
+  }
+
+  /**
+   * Returns the values of {@link #OF_NODE}; empty while one differs between processes or is new.
+   */
+  public static Optional<Map<String, String>> agreed(Map<String, String> replies) {
+    Map<String, String> values = new TreeMap<>();
+    membersByValue(replies)
+        .forEach(
+            (name, members) -> {
+              if (members.size() == 1) {
+                values.put(name, members.keySet().iterator().next());
+              }
+            });
+    return Optional.of(values).filter(it -> it.keySet().containsAll(OF_NODE));
+  }
+
+  private static Map<String, Map<String, List<String>>> membersByValue(
+      Map<String, String> replies) {
     Map<String, Map<String, List<String>>> members = new TreeMap<>();
     for (Map.Entry<String, String> reply : new TreeMap<>(replies).entrySet()) {
       for (String line : reply.getValue().lines().toList()) {
@@ -104,10 +128,7 @@ public final class ComparedSettings {
             .add(reply.getKey());
       }
     }
-    return members.entrySet().stream()
-        .filter(it -> it.getValue().size() > 1)
-        .map(it -> difference(it.getKey(), it.getValue()))
-        .toList();
+    return members;
   }
 
   private static Problem difference(String directive, Map<String, List<String>> membersByValue) {

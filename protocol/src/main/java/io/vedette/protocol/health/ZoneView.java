@@ -11,16 +11,18 @@ import java.util.List;
  * @param shardsWithoutMajority shards of more than two voters that would keep exactly half of them.
  *     They would lose nothing, but could confirm no write
  * @param isQuorumAtRisk whether too few sentinels would remain
+ * @param servesWithoutSentinels whether the masters would get leases from their replicas
  */
 public record ZoneView(
     String name,
     List<String> processes,
     List<String> shardsAtRisk,
     List<String> shardsWithoutMajority,
-    boolean isQuorumAtRisk) {
+    boolean isQuorumAtRisk,
+    boolean servesWithoutSentinels) {
 
-  /** Returns whether the cluster keeps its data and its sentinel quorum without this zone. */
+  /** Returns whether the cluster keeps its data and keeps serving without this zone. */
   public boolean isLossTolerated() {
-    return shardsAtRisk.isEmpty() && !isQuorumAtRisk;
+    return shardsAtRisk.isEmpty() && (!isQuorumAtRisk || servesWithoutSentinels);
   }
 }

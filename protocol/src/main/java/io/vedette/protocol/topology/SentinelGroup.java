@@ -33,8 +33,16 @@ public record SentinelGroup(
   /** The setting that holds the database's default for the nodes' directive of the same name. */
   public static final String SCRIPT_TIMEOUT = "script-timeout-ms";
 
-  /** The setting that is present while any voter is configured to write an archive. */
+  /**
+   * The setting that is present while any voter is configured to write an archive. Release 0.9
+   * knows only {@link #WITH_STANDBY}, and takes every value for that.
+   */
   public static final String ARCHIVING = "archiving";
+
+  /** A value of {@link #ARCHIVING}: a standby follows the archive, or that is not known yet. */
+  public static final int WITH_STANDBY = 1;
+
+  public static final int WITHOUT_STANDBY = 2;
 
   private static final String FEATURE_LEVEL = "feature-level";
   private static final String LAYOUT_PENDING = "layout-pending";
@@ -102,8 +110,9 @@ public record SentinelGroup(
     return withSetting(FEATURE_LEVEL, level.number());
   }
 
-  public boolean isArchiving() {
-    return settings.containsKey(ARCHIVING);
+  /** Returns whether another site could be promoted from this cluster's archive. */
+  public boolean hasStandby() {
+    return settings.getOrDefault(ARCHIVING, WITHOUT_STANDBY) == WITH_STANDBY;
   }
 
   /** Returns whether the operator prevents a raise of the feature level. */

@@ -21,7 +21,9 @@ import java.util.stream.Stream;
  * @param obstacle why a standby cannot take over without harm; empty if it can
  * @param isPrimaryMissing whether a standby finds that no site writes the archive
  * @param isUnconfirmed whether the primary is late to confirm that it sees this standby's files
- * @param standbys the standbys of a primary
+ * @param isRecorded whether a standby has read that confirmation
+ * @param standbys the standbys of a primary that have reported within a day
+ * @param silentStandbys the number of recorded standbys that no longer report
  */
 public record SiteHealth(
     long restorableMs,
@@ -30,8 +32,13 @@ public record SiteHealth(
     String obstacle,
     boolean isPrimaryMissing,
     boolean isUnconfirmed,
-    List<Standby> standbys) {
-  public static final SiteHealth UNKNOWN = ofPrimary(0, List.of());
+    boolean isRecorded,
+    List<Standby> standbys,
+    int silentStandbys) {
+  public static final String NOT_RECORDED =
+      "the primary has not confirmed that it records this standby, so it may accept writes after a promotion";
+
+  public static final SiteHealth UNKNOWN = ofPrimary(0, List.of(), 0);
 
   /** A standby's lag in its last report, and the age of that report. */
   public record Standby(String id, long lagMs, long reportAgeMs, boolean supportsRules) {
@@ -41,8 +48,9 @@ public record SiteHealth(
     }
   }
 
-  public static SiteHealth ofPrimary(long writableTerm, List<Standby> standbys) {
-    return new SiteHealth(0, 0, writableTerm, "", false, false, standbys);
+  public static SiteHealth ofPrimary(
+      long writableTerm, List<Standby> standbys, int silentStandbys) {
+    return new SiteHealth(0, 0, writableTerm, "", false, false, false, standbys, silentStandbys);
   }
 
   /** Reads INFO fields. The closest field replaces one that an earlier release lacks. */
@@ -55,6 +63,7 @@ public record SiteHealth(
         fields.getOrDefault("site_obstacle", ""),
         "1".equals(fields.get("site_primary_missing")),
         "1".equals(fields.get("site_unconfirmed")),
+        !"0".equals(fields.get("site_recorded")),
         Stream.of(fields.getOrDefault("site_standbys", "").split(" "))
             .filter(text -> !text.isEmpty())
             .map(text -> text.split("/"))
@@ -65,7 +74,8 @@ public record SiteHealth(
                         Long.parseLong(parts[1]),
                         Long.parseLong(parts[2]),
                         withRules.contains(parts[0])))
-            .toList());
+            .toList(),
+        Integer.parseInt(fields.getOrDefault("site_silent_standbys", "0")));
   }
 
   Map<String, Object> fields() {
@@ -76,6 +86,8 @@ public record SiteHealth(
     fields.put("site_obstacle", obstacle);
     fields.put("site_primary_missing", isPrimaryMissing ? 1 : 0);
     fields.put("site_unconfirmed", isUnconfirmed ? 1 : 0);
+    fields.put("site_recorded", isRecorded ? 1 : 0);
+    fields.put("site_silent_standbys", silentStandbys);
     fields.put(
         "site_standbys",
         standbys.stream()
@@ -101,9 +113,7 @@ public record SiteHealth(
                     "placement rules could stall standby "
                         + it.id
                         + ": upgrade it to release 0.9, and run 'vedette upgrade finish' there."
-                        + " If it no longer exists, delete sites/report-"
-                        + it.id
-                        + "-* from the backup destination"));
+                        + " If it no longer exists, run 'vedette standby forget'"));
   }
 
   /** Returns the reasons why the site is not ready. */
@@ -130,8 +140,7 @@ public record SiteHealth(
         ? List.of(
             ProblemCode.CONFIGURATION.of(
                 Problem.CLUSTER,
-                "the primary has not confirmed that it sees this standby's files, so a promotion may not"
-                    + " fence it",
+                NOT_RECORDED,
                 "both sites must use the same bucket (release 0.6 never confirms)"))
         : List.of();
   }

@@ -22,8 +22,8 @@ public record SiteRequest(Kind kind, long term, long untilMs, long minMs) {
   public static final Refusal USAGE =
       Refusal.of(
           ErrorCode.ERR,
-          "SENTINEL STANDBY takes SWITCHOVER, PROMOTE, PROMOTE-PARTIAL, PROMOTE-MISSING-KEYS or"
-              + " REJOIN, the current"
+          "SENTINEL STANDBY takes SWITCHOVER, PROMOTE, PROMOTE-PARTIAL, PROMOTE-MISSING-KEYS,"
+              + " REJOIN or FORGET, the current"
               + " site_term, and optionally two Unix times in milliseconds; use 'vedette standby'");
 
   /** What the operator asks for. */
@@ -34,7 +34,9 @@ public record SiteRequest(Kind kind, long term, long untilMs, long minMs) {
     PROMOTE_PARTIAL,
     /** A partial promotion that also gives up the keys of a half-applied reshard. */
     PROMOTE_MISSING_KEYS,
-    REJOIN
+    REJOIN,
+    /** Makes a primary forget the standbys that no longer report. */
+    FORGET
   }
 
   /** Creates a request for the newest cut, which promises nothing. */
@@ -78,7 +80,12 @@ public record SiteRequest(Kind kind, long term, long untilMs, long minMs) {
   public Refusal refusal(SiteState site) {
     SiteRole role = site.role();
     String reason = "";
-    if (role.ownsStreams()) {
+    if (kind == Kind.FORGET) {
+      reason =
+          role == SiteRole.PRIMARY
+              ? ""
+              : "only a primary has standbys, but this cluster's role is " + role.text();
+    } else if (role.ownsStreams()) {
       reason = "this cluster is already the primary, in term " + site.term();
     } else if (site.term() != term) {
       reason = "a site was promoted in the meantime (term " + site.term() + "); see the status";

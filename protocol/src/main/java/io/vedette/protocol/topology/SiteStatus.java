@@ -59,7 +59,8 @@ public record SiteStatus(
         error,
         site.role().isFollowing()
             ? health
-            : SiteHealth.ofPrimary(health.writableTerm(), health.standbys()));
+            : SiteHealth.ofPrimary(
+                health.writableTerm(), health.standbys(), health.silentStandbys()));
   }
 
   /** Reads {@code name:value} lines. Missing fields, as from an earlier release, mean a primary. */

@@ -25,7 +25,9 @@ public record SiteRecord(Kind kind, long term, long siteId, long timeMs) {
     STANDBY,
     /** The site is the primary of term 0. Release 0.6 ignores this kind and the next. */
     ORIGIN,
-    /** A primary has read a {@link StandbyReport} of the site. */
+    /**
+     * A primary has read a {@link StandbyReport} of the site, and its topology records a standby.
+     */
     SEEN,
     /** The site can follow placement rules. Releases before 0.9 do not write this. */
     RULES

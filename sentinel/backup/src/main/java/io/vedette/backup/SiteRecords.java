@@ -62,6 +62,19 @@ public record SiteRecords(List<SiteRecord> all, List<StandbyReport> reports) {
     return all.stream().anyMatch(one -> one.kind() != SiteRecord.Kind.ORIGIN);
   }
 
+  /**
+   * Returns the IDs of a site's standbys. A listing can miss a report that is being replaced, but
+   * not its confirmation.
+   */
+  public List<Long> standbysOf(long siteId) {
+    return Stream.concat(
+            reports.stream().map(StandbyReport::siteId),
+            of(SiteRecord.Kind.SEEN).stream().map(SiteRecord::siteId))
+        .filter(id -> id != siteId)
+        .distinct()
+        .toList();
+  }
+
   /** Returns the reports of a standby, the newest last. */
   public List<StandbyReport> reportsOf(long siteId) {
     return reports.stream().filter(one -> one.siteId() == siteId).toList();

@@ -53,6 +53,7 @@ final class DefaultUserGuard {
           "sentinel|myid",
           "sentinel|pending-scripts",
           "sentinel|problems",
+          "sentinel|survives",
           "sentinel|replicas",
           "sentinel|sentinels",
           "sentinel|slaves",

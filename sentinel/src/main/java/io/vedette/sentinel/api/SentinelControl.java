@@ -101,6 +101,12 @@ public interface SentinelControl {
   /** Returns the problems of the cluster in this state. The result may complete on any thread. */
   CompletableFuture<List<Problem>> problems(SentinelViews views);
 
+  /**
+   * Like {@link #problems}, for the lines that describe which failures the database survives; none
+   * if that is not known.
+   */
+  CompletableFuture<List<String>> faultTolerance(SentinelViews views);
+
   /** Returns the recorded changes, oldest first. */
   List<HistoryEntry> history();
 

@@ -60,11 +60,13 @@ final class SentinelHelp {
         "    Show the database-wide settings that have been set.",
         "SPREAD",
         "    Place shard copies on newly joined nodes immediately.",
-        "STANDBY SWITCHOVER | PROMOTE | PROMOTE-PARTIAL | PROMOTE-MISSING-KEYS | REJOIN"
+        "STANDBY SWITCHOVER | PROMOTE | PROMOTE-PARTIAL | PROMOTE-MISSING-KEYS | REJOIN | FORGET"
             + " <term> [<until-ms> [<min-ms>]]",
         "    Change the role of this site. Use 'vedette standby', which shows the risks.",
         "STAY <node>",
         "    Cancel LEAVE, so that the node keeps its shard copies.",
+        "SURVIVES",
+        "    Describe which failures the database survives with its present members and settings.",
         "TOPOLOGY",
         "    Show the current topology and the known processes.",
         "UPGRADE HOLD | FINISH | DEFAULTS | REDIRECTS | SCRIPTS",

@@ -70,6 +70,9 @@ final class SentinelSubcommands {
                 // No-ops: decisions are persisted before they are announced, and no scripts run.
                 sub("flushconfig", (s, args, out) -> out.ok()),
                 sub("problems", this::problems),
+                sub(
+                    "survives",
+                    (session, _, _) -> ProblemsReply.sendFaultTolerance(control, session)),
                 sub("pending-scripts", (s, args, out) -> out.array(0)),
                 sub("topology", this::topology),
                 sub("help", SentinelHelp::write)));

@@ -46,8 +46,8 @@ import java.util.Optional;
  *   <li>A current or former member has {@code roles name control release membership membership-ms
  *       zone}.
  *   <li>A slot migration has {@code slots from to phase keys expected-keys trouble}.
- *   <li>A zone has {@code name processes shards-at-risk quorum-at-risk shards-without-majority};
- *       see {@link ZoneReport}.
+ *   <li>A zone has {@code name processes shards-at-risk quorum-at-risk shards-without-majority
+ *       serves-without-sentinels}; see {@link ZoneReport}.
  *   <li>{@code recovery} has {@code problems data-losses blocked offered-topology silent-nodes};
  *       see {@link RecoveryView}. A blocked shard has {@code name has-master cut-off-master
  *       copies}, and each of its copies {@code node state voter data-epoch offset lost-bytes}. The
@@ -182,12 +182,13 @@ final class TopologyReply {
   }
 
   private void zone(ZoneView zone) {
-    out.map(5);
+    out.map(6);
     field("name", zone.name());
     list("processes", zone.processes());
     list("shards-at-risk", zone.shardsAtRisk());
     field("quorum-at-risk", zone.isQuorumAtRisk() ? 1 : 0);
     list("shards-without-majority", zone.shardsWithoutMajority());
+    field("serves-without-sentinels", zone.servesWithoutSentinels() ? 1 : 0);
   }
 
   private void shard(Shard shard, Optional<CopyWeight> weight) {

@@ -145,6 +145,14 @@ public final class BackupConfig {
     }
   }
 
+  void recordStandby(String destination, boolean hasStandby) {
+    String name = ArchivedConfiguration.DESTINATION_WITHOUT_STANDBY;
+    String wanted = hasStandby ? "" : destination;
+    if (!value(name, "").equals(wanted)) {
+      publisher.accept(name, wanted);
+    }
+  }
+
   private boolean isShared(String destination) {
     return destination.equals(databaseSettings.get().get(ArchivedConfiguration.SHARED_DESTINATION));
   }

@@ -173,6 +173,11 @@ final class SiteJob implements SiteCluster {
   }
 
   @Override
+  public void recordStandby(boolean hasStandby) {
+    settings.recordStandby(destination, hasStandby);
+  }
+
+  @Override
   public void setArchiveDemand(ArchivePace.Demand demand) {
     archiver.get().ifPresent(running -> running.pace().set(demand));
   }

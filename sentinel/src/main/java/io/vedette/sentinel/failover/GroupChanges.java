@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -242,6 +243,7 @@ public final class GroupChanges {
     settings.putAll(committed.settings());
     files.stream()
         .flatMap(file -> file.entrySet().stream())
+        .filter(setting -> !setting.getKey().equals(SentinelGroup.ARCHIVING))
         .collect(Collectors.groupingBy(setting -> setting, Collectors.counting()))
         .forEach(
             (setting, count) -> {
@@ -249,16 +251,31 @@ public final class GroupChanges {
                 settings.put(setting.getKey(), setting.getValue());
               }
             });
-    // One sentinel is enough to write the archive.
-    if (files.stream().anyMatch(file -> file.containsKey(SentinelGroup.ARCHIVING))) {
-      settings.put(SentinelGroup.ARCHIVING, 1);
-    } else if (files.size() == names.size() && !isStarting(nowMs)) {
-      settings.remove(SentinelGroup.ARCHIVING);
-    }
+    recordArchiving(files, files.size() == names.size() && !isStarting(nowMs), settings);
     return new SentinelGroup(
         names.entrySet().stream().map(it -> new Member(it.getKey(), it.getValue())).toList(),
         committed.changes(),
         committed.isNone() ? ledger.committed().version() : committed.changedAfter(),
         settings);
+  }
+
+  /**
+   * One sentinel is enough to write the archive or to know a standby, so only all of them can lift
+   * the restriction.
+   */
+  private static void recordArchiving(
+      List<Map<String, Integer>> files, boolean areAllKnown, Map<String, Integer> settings) {
+    List<Integer> values =
+        files.stream()
+            .map(file -> file.get(SentinelGroup.ARCHIVING))
+            .filter(Objects::nonNull)
+            .toList();
+    if (values.contains(SentinelGroup.WITH_STANDBY)) {
+      settings.put(SentinelGroup.ARCHIVING, SentinelGroup.WITH_STANDBY);
+    } else if (areAllKnown) {
+      settings.compute(
+          SentinelGroup.ARCHIVING,
+          (_, _) -> values.isEmpty() ? null : SentinelGroup.WITHOUT_STANDBY);
+    }
   }
 }

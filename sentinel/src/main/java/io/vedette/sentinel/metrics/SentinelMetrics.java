@@ -40,7 +40,8 @@ public final class SentinelMetrics {
   private static final String DOWN = "s_down";
 
   /** Keeps the zone metrics present, as zeros, in a cluster without zones. */
-  private static final ZoneView NO_ZONE = new ZoneView("", List.of(), List.of(), List.of(), false);
+  private static final ZoneView NO_ZONE =
+      new ZoneView("", List.of(), List.of(), List.of(), false, false);
 
   private final MetricSet out = new MetricSet();
 

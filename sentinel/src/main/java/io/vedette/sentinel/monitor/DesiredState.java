@@ -1,5 +1,6 @@
 package io.vedette.sentinel.monitor;
 
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.backup.schedule.BackupSettings;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.LeavingNodes;
@@ -19,6 +20,7 @@ public final class DesiredState {
   private final VoteLedger ledger;
   private OptionalInt replicas = OptionalInt.empty();
   private boolean isArchiving;
+  private boolean hasStandby;
   private LeavingNodes leaving = LeavingNodes.NONE;
 
   DesiredState(SentinelConfig config, VoteLedger ledger) {
@@ -30,16 +32,20 @@ public final class DesiredState {
   public void applySettings(Map<String, String> settings) {
     replicas = number(settings.getOrDefault(DatabaseSize.REPLICAS, ""));
     leaving = LeavingNodes.parse(settings.getOrDefault(LeavingNodes.SETTING, ""));
+    String destination = settings.getOrDefault(BackupSettings.DESTINATION.name(), "");
     isArchiving =
-        !settings.getOrDefault(BackupSettings.DESTINATION.name(), "").isEmpty()
-            && "yes".equals(settings.get(BackupSettings.ARCHIVE.name()));
+        !destination.isEmpty() && "yes".equals(settings.get(BackupSettings.ARCHIVE.name()));
+    hasStandby =
+        !destination.equals(settings.get(ArchivedConfiguration.DESTINATION_WITHOUT_STANDBY));
   }
 
   /** Returns this sentinel's values of the settings that the topology records, by name. */
   public Map<String, Integer> ownSettings() {
     Map<String, Integer> own = AgreedSetting.allOf(config);
     if (isArchiving) {
-      own.put(SentinelGroup.ARCHIVING, 1);
+      own.put(
+          SentinelGroup.ARCHIVING,
+          hasStandby ? SentinelGroup.WITH_STANDBY : SentinelGroup.WITHOUT_STANDBY);
     }
     return own;
   }

@@ -34,9 +34,11 @@ import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.monitor.Tilt;
 import io.vedette.sentinel.view.StateMaps.FailoverPhase;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -384,11 +386,25 @@ public final class CoreViews implements SentinelViews {
   }
 
   @Override
-  public ZoneReport zones() {
-    return ZoneReport.of(
+  public FailureModel failureModel() {
+    Set<Endpoint> usable = new HashSet<>();
+    Set<Endpoint> electable = new HashSet<>();
+    for (Shard shard : topology().shards()) {
+      for (CopyLocation copy : shard.copies()) {
+        CopyView view = look(shard, copy.node());
+        if (hasData(view)) {
+          usable.add(copy.endpoint());
+          if (view.report().orElseThrow().priority() > 0) {
+            electable.add(copy.endpoint());
+          }
+        }
+      }
+    }
+    return new FailureModel(
         topology(),
         processes(),
-        (shard, copy) -> !hasData(look(shard, copy.node())),
+        usable,
+        electable,
         Math.max(monitor.electorate().quorum(), monitor.electorate().majority()));
   }
 

@@ -70,7 +70,11 @@ public interface SentinelViews {
   List<ProcessView> processes();
 
   /** The availability zones, and what the loss of each would cost. */
-  ZoneReport zones();
+  default ZoneReport zones() {
+    return ZoneReport.of(failureModel());
+  }
+
+  FailureModel failureModel();
 
   /** Returns the problems that prevent automatic recovery, and the recorded data losses. */
   RecoveryView recovery();

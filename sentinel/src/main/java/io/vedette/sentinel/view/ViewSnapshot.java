@@ -25,7 +25,7 @@ public record ViewSnapshot(
     LeavingNodes leaving,
     List<MoveView> moves,
     List<ProcessView> processes,
-    ZoneReport zones,
+    FailureModel failureModel,
     RecoveryView recovery,
     GroupView group,
     List<KnownMember> members)
@@ -63,7 +63,7 @@ public record ViewSnapshot(
         live.leaving(),
         live.moves(),
         live.processes(),
-        live.zones(),
+        live.failureModel(),
         live.recovery(),
         live.group(),
         live.members());

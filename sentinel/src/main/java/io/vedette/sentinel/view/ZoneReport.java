@@ -1,19 +1,12 @@
 package io.vedette.sentinel.view;
 
-import io.vedette.control.message.Role;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.health.ZoneView;
-import io.vedette.protocol.topology.CopyLocation;
-import io.vedette.protocol.topology.Shard;
-import io.vedette.protocol.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.BiPredicate;
 
 /**
  * Describes what the loss of each zone would cost now, in addition to the copies and sentinels that
@@ -27,24 +20,8 @@ public record ZoneReport(List<ZoneView> zones, List<String> unlabeled) {
 
   private static final int MAX_LISTED_NAMES = 5;
 
-  /**
-   * @param isDown whether a copy of a shard is down or has no data yet
-   * @param neededSentinels the larger of the quorum and the majority
-   */
-  static ZoneReport of(
-      Topology topology,
-      List<ProcessView> processes,
-      BiPredicate<Shard, CopyLocation> isDown,
-      int neededSentinels) {
-    Map<String, Set<String>> names = new TreeMap<>();
-    for (CopyLocation copy : topology.copies()) {
-      names.computeIfAbsent(copy.zone(), _ -> new TreeSet<>()).add(copy.node());
-    }
-    for (ProcessView process : processes) {
-      if (process.role() != Role.PROXY || !process.zone().isEmpty()) {
-        names.computeIfAbsent(process.zone(), _ -> new TreeSet<>()).add(process.name());
-      }
-    }
+  static ZoneReport of(FailureModel model) {
+    Map<String, Set<String>> names = model.zones();
     Set<String> unlabeled = names.getOrDefault("", Set.of());
     names.remove("");
     List<ZoneView> zones = new ArrayList<>();
@@ -54,42 +31,11 @@ public record ZoneReport(List<ZoneView> zones, List<String> unlabeled) {
                 new ZoneView(
                     zone,
                     List.copyOf(members),
-                    shardsLeftWith(topology, zone, isDown, (left, voters) -> 2 * left < voters),
-                    shardsLeftWith(
-                        topology, zone, isDown, (left, voters) -> 2 * left == voters && voters > 2),
-                    isQuorumAtRisk(processes, zone, neededSentinels))));
+                    model.shardsAtRisk(members),
+                    model.shardsWithoutMajority(members),
+                    model.isQuorumAtRisk(members),
+                    model.servesWithoutSentinels(members))));
     return zones.isEmpty() ? NONE : new ZoneReport(List.copyOf(zones), List.copyOf(unlabeled));
-  }
-
-  /**
-   * Returns the shards that the loss of the zone would affect.
-   *
-   * @param test takes the number of voters that would remain, and the number of all voters
-   */
-  private static List<String> shardsLeftWith(
-      Topology topology,
-      String zone,
-      BiPredicate<Shard, CopyLocation> isDown,
-      BiPredicate<Long, Integer> test) {
-    List<String> names = new ArrayList<>();
-    for (Shard shard : topology.shards()) {
-      List<CopyLocation> up =
-          shard.copies().stream()
-              .filter(it -> shard.voters().contains(it.node()) && !isDown.test(shard, it))
-              .toList();
-      long remaining = up.stream().filter(copy -> !copy.zone().equals(zone)).count();
-      if (remaining < up.size() && test.test(remaining, shard.voters().nodes().size())) {
-        names.add(shard.name());
-      }
-    }
-    return names;
-  }
-
-  private static boolean isQuorumAtRisk(List<ProcessView> processes, String zone, int needed) {
-    List<ProcessView> up =
-        processes.stream().filter(it -> it.role() == Role.SENTINEL && it.alive()).toList();
-    long remaining = up.stream().filter(sentinel -> !sentinel.zone().equals(zone)).count();
-    return remaining < up.size() && remaining < needed;
   }
 
   /** Returns one sentence per risk, for the operator. */
@@ -115,7 +61,9 @@ public record ZoneReport(List<ZoneView> zones, List<String> unlabeled) {
                     + abbreviate(zone.shardsWithoutMajority())));
       }
       if (zone.isQuorumAtRisk()) {
-        risks.add(risk(zone, "would stop all writes: too few sentinels would remain for a quorum"));
+        String effect =
+            zone.servesWithoutSentinels() ? "would prevent failovers" : "would stop all writes";
+        risks.add(risk(zone, effect + ": too few sentinels would remain for a quorum"));
       }
     }
     if (!unlabeled.isEmpty()) {

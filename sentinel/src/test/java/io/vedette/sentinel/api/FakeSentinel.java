@@ -29,6 +29,7 @@ import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.view.ClusterDiagnosis;
 import io.vedette.sentinel.view.CopyView;
+import io.vedette.sentinel.view.FailureModel;
 import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -306,9 +308,19 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
+  public CompletableFuture<List<String>> faultTolerance(SentinelViews views) {
+    return CompletableFuture.completedFuture(List.of("the loss of any one host"));
+  }
+
+  @Override
+  public FailureModel failureModel() {
+    return new FailureModel(topology(), processes(), Set.of(), Set.of(), 2);
+  }
+
+  @Override
   public ZoneReport zones() {
     return new ZoneReport(
-        List.of(new ZoneView("a", List.of("node-1"), List.of("shard-0"), List.of(), false)),
+        List.of(new ZoneView("a", List.of("node-1"), List.of("shard-0"), List.of(), false, false)),
         List.of());
   }
 

@@ -6,6 +6,7 @@ import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
@@ -13,6 +14,8 @@ import io.vedette.protocol.topology.TopologyVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class ZoneReportTest {
@@ -22,7 +25,8 @@ class ZoneReportTest {
   private static List<String> warnings(String copyZones, String sentinelZones) {
     List<CopyLocation> copies = new ArrayList<>();
     for (int i = 0; i < copyZones.length(); i++) {
-      copies.add(new CopyLocation("n" + i, ANY, ANY, zone(copyZones.charAt(i))));
+      copies.add(
+          new CopyLocation("n" + i, new Endpoint("h", i + 1), ANY, zone(copyZones.charAt(i))));
     }
     List<ProcessView> sentinels = new ArrayList<>();
     for (char letter : sentinelZones.toCharArray()) {
@@ -41,11 +45,16 @@ class ZoneReportTest {
               Notices.NONE));
     }
     Shard shard = new Shard("shard-0", SlotSet.even(0, 1), 1, "n0", 1, copies);
+    Set<Endpoint> usable =
+        copies.stream()
+            .filter(it -> !Character.isUpperCase(copyZones.charAt(copies.indexOf(it))))
+            .map(CopyLocation::endpoint)
+            .collect(Collectors.toSet());
+    Topology topology = new Topology(new TopologyVersion(1, 1), List.of(shard));
+    topology =
+        topology.withSentinels(topology.sentinels().withFeatureLevel(FeatureLevel.SUPPORTED));
     return ZoneReport.of(
-            new Topology(new TopologyVersion(1, 1), List.of(shard)),
-            sentinels,
-            (_, copy) -> Character.isUpperCase(copyZones.charAt(copies.indexOf(copy))),
-            sentinels.size() / 2 + 1)
+            new FailureModel(topology, sentinels, usable, usable, sentinels.size() / 2 + 1))
         .warnings();
   }
 
@@ -64,6 +73,15 @@ class ZoneReportTest {
   void aMajorityInOneZoneIsReported() {
     assertThat(warnings("aab", "abc")).singleElement().asString().contains("zone a", "shard-0");
     assertThat(warnings("abc", "abb")).singleElement().asString().contains("zone b", "quorum");
+  }
+
+  @Test
+  void aZoneWithOnlySentinelsStopsWritesOnlyWithoutAReplicaLease() {
+    assertThat(warnings("abc", "add"))
+        .singleElement()
+        .asString()
+        .contains("zone d would prevent failovers");
+    assertThat(warnings("Abc", "ddd")).anyMatch(it -> it.contains("zone d would stop all writes"));
   }
 
   @Test

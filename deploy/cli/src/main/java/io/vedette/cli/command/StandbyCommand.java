@@ -5,6 +5,7 @@ import io.vedette.client.Await;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.SiteClient;
+import io.vedette.protocol.topology.SiteHealth;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteStatus;
@@ -29,7 +30,8 @@ import picocli.CommandLine.Spec;
     subcommands = {
       StandbyCommand.Switchover.class,
       StandbyCommand.Promote.class,
-      StandbyCommand.Rejoin.class
+      StandbyCommand.Rejoin.class,
+      StandbyCommand.Forget.class
     })
 final class StandbyCommand implements Runnable {
   private static final int NOT_CHANGED = 1;
@@ -38,10 +40,11 @@ final class StandbyCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "specify switchover, promote or rejoin");
+    throw new ParameterException(
+        spec.commandLine(), "specify switchover, promote, rejoin or forget");
   }
 
-  /** The options that all three commands have. */
+  /** The options that all these commands have. */
   static final class Target {
     @Mixin private ClusterSelection cluster;
 
@@ -211,6 +214,9 @@ final class StandbyCommand implements Runnable {
       if (!status.health().obstacle().isEmpty()) {
         lines.add("Warning: " + status.health().obstacle() + ".");
       }
+      if (!status.health().isRecorded()) {
+        lines.add("Warning: " + SiteHealth.NOT_RECORDED + ". Keep its clients away from it.");
+      }
       if (isLatest && nowMs - status.archiveMs() < RUNNING_MS) {
         lines.add("If the primary is still running, 'vedette standby switchover' loses nothing.");
       }
@@ -244,6 +250,31 @@ final class StandbyCommand implements Runnable {
       System.out.println("This cluster is now a standby, in term " + status.term() + ".");
       System.out.println("'vedette lost-writes' shows its writes that the new primary lacks.");
       return 0;
+    }
+  }
+
+  @Command(
+      name = "forget",
+      description = "Make this primary forget the standbys that have not reported for a minute.")
+  static final class Forget implements Callable<Integer> {
+    @Mixin private Target target;
+
+    @Override
+    public Integer call() {
+      SiteStatus status = target.status();
+      int count = status.health().silentStandbys();
+      target.client.submit(new SiteRequest(SiteRequest.Kind.FORGET, status.term()));
+      if (!Await.until(
+          Duration.ofSeconds(target.timeoutSeconds),
+          () -> target.client.status().health().silentStandbys() == 0)) {
+        throw new ClusterException(
+            "the standbys are still recorded; check the backups in 'vedette status'");
+      }
+      System.out.println(
+          count == 0
+              ? "No standby has been silent for a minute."
+              : "Standbys forgotten: " + count + ".");
+      return count == 0 ? NOT_CHANGED : 0;
     }
   }
 }

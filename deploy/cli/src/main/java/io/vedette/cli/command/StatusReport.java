@@ -32,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -77,6 +78,7 @@ final class StatusReport {
     root.put("backups", backups(view).json());
     root.put("site", site.json());
     root.put("overrides", overrides(view));
+    root.put("survives", faultTolerance(view));
     root.put("ready", missing(view, site).isEmpty());
     root.put("missing", missing(view, site));
     root.put("problems", ProblemClient.problems(view, site).stream().map(Problem::fields).toList());
@@ -117,22 +119,36 @@ final class StatusReport {
   /** Returns the stored values of CONFIG SET; none if the user may not list them. */
   private static Map<String, String> overrides(ClusterView view) {
     Map<String, String> overrides = new TreeMap<>();
+    askSentinels(view, "CONFIG", "OVERRIDES")
+        .ifPresent(
+            pairs -> pairs.fields().forEach((name, value) -> overrides.put(name, value.text())));
+    // A URL can contain credentials.
+    overrides.replace("backup-destination", "(not shown)");
+    return overrides;
+  }
+
+  private static List<String> faultTolerance(ClusterView view) {
+    return askSentinels(view, "SENTINEL", "SURVIVES").stream()
+        .flatMap(lines -> lines.items().stream())
+        .map(Reply::text)
+        .toList();
+  }
+
+  /** Returns the first reply that is an array with elements. */
+  private static Optional<Reply> askSentinels(ClusterView view, String... command) {
     for (SentinelView sentinel : view.sentinels()) {
       if (sentinel.reachable()) {
         try (RespClient client =
             RespClient.connect(sentinel.address(), TIMEOUT_MS, view.inventory().access())) {
-          if (client.call("CONFIG", "OVERRIDES") instanceof Reply.Many pairs) {
-            pairs.fields().forEach((name, value) -> overrides.put(name, value.text()));
-            // A URL can contain credentials.
-            overrides.replace("backup-destination", "(not shown)");
-            break;
+          if (client.call(command) instanceof Reply.Many reply && !reply.items().isEmpty()) {
+            return Optional.of(reply);
           }
         } catch (IOException _) {
           // Another sentinel may answer.
         }
       }
     }
-    return overrides;
+    return Optional.empty();
   }
 
   static SiteStatus site(ClusterView view) {
@@ -230,6 +246,9 @@ final class StatusReport {
     site.health()
         .standbys()
         .forEach(it -> out.append("standby    ").append(it.summary()).append('\n'));
+    List<String> tolerance = faultTolerance(view);
+    out.append(
+        tolerance.isEmpty() ? "" : "survives   " + String.join("\n           ", tolerance) + "\n");
     out.append('\n').append(shards(view)).append('\n');
     List<ReshardClient.Move> moves = view.moves();
     moves.forEach(move -> out.append(move.text()).append('\n'));

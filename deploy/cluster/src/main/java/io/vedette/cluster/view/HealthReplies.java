@@ -45,7 +45,8 @@ final class HealthReplies {
         texts(fields, "processes"),
         texts(fields, "shards-at-risk"),
         texts(fields, "shards-without-majority"),
-        fields.get("quorum-at-risk").equals(TRUE));
+        fields.get("quorum-at-risk").equals(TRUE),
+        TRUE.equals(fields.get("serves-without-sentinels")));
   }
 
   static GroupView group(Map<String, Reply> topology) {

@@ -51,6 +51,18 @@ public final class SiteClient {
     return status;
   }
 
+  /** Sends a request once, and throws a {@link ClusterException} if the sentinel refuses it. */
+  public void submit(SiteRequest request) {
+    if (sentinels.request(command(request)) instanceof Reply.Failure(String message)) {
+      throw new ClusterException(message.substring(message.indexOf(' ') + 1));
+    }
+  }
+
+  private static String[] command(SiteRequest request) {
+    return Stream.concat(Stream.of("SENTINEL", "STANDBY"), request.arguments().stream())
+        .toArray(String[]::new);
+  }
+
   /**
    * Sends a request, and repeats it until the cluster has a role.
    *
@@ -60,12 +72,7 @@ public final class SiteClient {
    */
   public SiteStatus run(
       SiteRequest request, SiteRole goal, Duration stallTimeout, Consumer<String> progress) {
-    String[] command =
-        Stream.concat(Stream.of("SENTINEL", "STANDBY"), request.arguments().stream())
-            .toArray(String[]::new);
-    if (sentinels.request(command) instanceof Reply.Failure(String message)) {
-      throw new ClusterException(message.substring(message.indexOf(' ') + 1));
-    }
+    submit(request);
     long sentMs = Timeout.nowMs();
     long reportedMs = sentMs;
     long progressMs = sentMs;
@@ -74,7 +81,7 @@ public final class SiteClient {
       PollSleep.ms(POLL_MS);
       if (Timeout.nowMs() - sentMs >= REPEAT_MS) {
         // A repeated request is refused once the first one has taken effect.
-        sentinels.call(command);
+        sentinels.call(command(request));
         sentMs = Timeout.nowMs();
       }
       SiteStatus before = status;

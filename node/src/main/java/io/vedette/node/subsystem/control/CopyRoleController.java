@@ -75,7 +75,7 @@ public final class CopyRoleController {
   private TopologyVersion known = TopologyVersion.NONE;
   private FeatureLevel featureLevel = FeatureLevel.RELEASE_0_6;
 
-  private boolean isArchiving;
+  private boolean hasStandby;
   private boolean retired;
   private int priority = 100;
   private boolean announced = true;
@@ -187,7 +187,7 @@ public final class CopyRoleController {
     known = topology.version();
     featureLevel = topology.featureLevel();
     placement = topology.placement();
-    isArchiving = topology.sentinels().isArchiving();
+    hasStandby = topology.sentinels().hasStandby();
     lease.follow(topology.sentinels());
     site.follow(topology.site(), nowMs);
     knownShard = topology.shard(shardName);
@@ -517,7 +517,7 @@ public final class CopyRoleController {
     return !isHandingOver()
         && featureLevel.isAtLeast(FeatureLevel.RELEASE_0_9)
         && site.role() == SiteRole.PRIMARY
-        && (!isArchiving || site.hasLagLimit());
+        && (!hasStandby || site.hasLagLimit());
   }
 
   boolean hearsSentinels(long nowMs) {

@@ -233,6 +233,7 @@ async function look() {
       ...(news.site ? [make('span', {}, 'site: ' + news.site)] : []),
       news.user ? make('span', {}, 'user ' + news.user) : make('a', {href: 'login'}, 'log in')]);
     problems(news);
+    at('survives').textContent = news.survives?.length ? 'Survives ' + news.survives.join('; ') + '.' : '';
     charts(news);
     memory(news);
     size(news);

@@ -32,6 +32,9 @@ public record ArchivedConfiguration(
   /** An internal setting with the destination that a cluster has shared with another site. */
   public static final String SHARED_DESTINATION = "backup-shared-destination";
 
+  /** An internal setting with the destination, if its last listing has shown no standby. */
+  public static final String DESTINATION_WITHOUT_STANDBY = "backup-destination-without-standby";
+
   /** Settings that describe one cluster or its temporary state, rather than the database. */
   private static final Set<String> LOCAL =
       Set.of(
@@ -41,6 +44,7 @@ public record ArchivedConfiguration(
           "keep-expired-until",
           "backup-destination",
           SHARED_DESTINATION,
+          DESTINATION_WITHOUT_STANDBY,
           "backup-standby-delay");
 
   private static final String USER = "user.";

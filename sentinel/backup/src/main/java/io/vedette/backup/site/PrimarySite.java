@@ -31,6 +31,11 @@ final class PrimarySite {
    */
   private static final int PROVING_RENEWALS = 4;
 
+  /** A running standby reports six times in this period. */
+  private static final long MAX_SILENCE_MS = 60_000;
+
+  private static final long NEVER = Long.MAX_VALUE;
+
   private final SwitchoverRequests requests = new SwitchoverRequests();
   private final SiteCluster cluster;
   private final SiteDestination destination;
@@ -42,6 +47,9 @@ final class PrimarySite {
   private long roleSinceMs;
   private int renewalsSinceCut;
   private long claimedTerm = -1;
+
+  /** Since when the topology records a standby. */
+  private long recordedSinceMs = NEVER;
 
   /** The newest report of each other site. */
   private volatile List<StandbyReport> reports = List.of();
@@ -75,6 +83,7 @@ final class PrimarySite {
     if (records.isShared()) {
       cluster.keepDestination();
     }
+    cluster.recordStandby(!records.standbysOf(topology.databaseId()).isEmpty());
     cluster.setArchiveDemand(demand(site, records));
     if (site.role() == SiteRole.HANDING_OVER) {
       handOver(topology, primary);
@@ -125,13 +134,38 @@ final class PrimarySite {
             .sorted()
             .map(id -> records.reportsOf(id).getLast())
             .toList();
-    for (StandbyReport report : reports) {
-      destination.mark(SiteRecord.Kind.SEEN, report.siteId(), records);
+    recordedSinceMs =
+        topology.sentinels().hasStandby() ? Math.min(recordedSinceMs, cluster.nowMs()) : NEVER;
+    // A later cut shows that the masters could still be reached, and so receive the topology.
+    if (cluster.archivedUntilMs() >= recordedSinceMs) {
+      for (StandbyReport report : reports) {
+        destination.mark(SiteRecord.Kind.SEEN, report.siteId(), records);
+      }
     }
   }
 
+  /** Deletes the records of the silent standbys. One that runs again makes itself known again. */
+  void forgetSilentStandbys(SiteRecords records) throws IOException {
+    for (long siteId : silentStandbys(records)) {
+      destination.forget(siteId, records);
+    }
+  }
+
+  private List<Long> silentStandbys(SiteRecords records) {
+    return records.standbysOf(cluster.topology().databaseId()).stream()
+        .filter(
+            id ->
+                records.reportsOf(id).stream()
+                    .allMatch(it -> cluster.nowMs() - it.timeMs() >= MAX_SILENCE_MS))
+        .toList();
+  }
+
   /** Thread-safe. */
-  List<SiteHealth.Standby> standbys() {
+  SiteHealth health(long writableTerm) {
+    return SiteHealth.ofPrimary(writableTerm, standbys(), silentStandbys(listing).size());
+  }
+
+  private List<SiteHealth.Standby> standbys() {
     long nowMs = cluster.nowMs();
     return reports.stream()
         .filter(it -> nowMs - it.timeMs() < MAX_REPORT_AGE_MS)

@@ -36,6 +36,12 @@ public interface SiteCluster {
    */
   void keepDestination();
 
+  /**
+   * Asks the sentinels to record whether this site has a standby. A later {@link #topology} shows
+   * it.
+   */
+  void recordStandby(boolean hasStandby);
+
   void setArchiveDemand(ArchivePace.Demand demand);
 
   /** Returns the time up to which this sentinel has archived all writes; 0 if it has not. */

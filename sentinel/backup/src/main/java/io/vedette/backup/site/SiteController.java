@@ -4,7 +4,6 @@ import io.vedette.backup.SiteRecords;
 import io.vedette.backup.archive.ArchiveTail;
 import io.vedette.backup.storage.BackupStorage;
 import io.vedette.protocol.topology.SiteChange;
-import io.vedette.protocol.topology.SiteHealth;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteState;
@@ -103,7 +102,7 @@ public final class SiteController {
             follower.appliedBytes(),
             error,
             site.role().isArchiving()
-                ? SiteHealth.ofPrimary(writableTerm, primary.standbys())
+                ? primary.health(writableTerm)
                 : current.health(archiveIntervalMs))
         .at(site, cluster.nowMs());
   }
@@ -185,6 +184,9 @@ public final class SiteController {
       return request.isPresent();
     }
     awaitMasters(topology);
+    if (request.filter(it -> it.kind() == SiteRequest.Kind.FORGET).isPresent()) {
+      primary.forgetSilentStandbys(destination.read());
+    }
     try {
       return primary.step(topology, readAsPrimary(topology));
     } catch (ShardUnavailableException e) {

@@ -42,6 +42,16 @@ record SiteDestination(BackupStorage storage, SiteCluster cluster) {
     }
   }
 
+  /**
+   * Deletes the confirmation first, so that no standby takes itself for recorded when it is not.
+   */
+  void forget(long siteId, SiteRecords records) throws IOException {
+    new SiteRecord(SiteRecord.Kind.SEEN, 0, siteId, 0).delete(storage);
+    for (StandbyReport report : records.reportsOf(siteId)) {
+      storage.delete(report.path());
+    }
+  }
+
   /** Replaces this standby's report if it is due. */
   void report(long appliedUntilMs, SiteRecords records) throws IOException {
     long siteId = cluster.topology().databaseId();

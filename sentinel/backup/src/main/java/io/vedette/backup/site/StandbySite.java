@@ -59,6 +59,7 @@ final class StandbySite {
   private volatile long readMs;
 
   private volatile long unconfirmedSinceMs = NEVER;
+  private volatile boolean isRecorded;
 
   /** Since when the destination lists this standby. Until then, an idle primary uploads rarely. */
   private volatile long listedSinceMs = NEVER;
@@ -100,7 +101,9 @@ final class StandbySite {
         TakeoverCheck.obstacle(follower.masters()).orElse(""),
         Math.max(advancedMs, listedSinceMs) < silentBeforeMs,
         unconfirmedSinceMs < silentBeforeMs,
-        List.of());
+        isRecorded,
+        List.of(),
+        0);
   }
 
   /**
@@ -175,6 +178,7 @@ final class StandbySite {
     SiteState site = topology.site();
     long startMs = cluster.nowMs();
     SiteRecords records = destination.read();
+    isRecorded = records.has(SiteRecord.Kind.SEEN, topology.databaseId());
     primary = records.primary();
     boolean isNamed = isNamed(topology);
     boolean isNewPeer =
@@ -239,8 +243,7 @@ final class StandbySite {
       throw new IOException("the archive lacks files for the last cut of the switchover");
     }
     destination.report(follower.appliedUntilMs(), records);
-    boolean isConfirmed = records.has(SiteRecord.Kind.SEEN, topology.databaseId());
-    unconfirmedSinceMs = isConfirmed ? NEVER : Math.min(unconfirmedSinceMs, cluster.nowMs());
+    unconfirmedSinceMs = isRecorded ? NEVER : Math.min(unconfirmedSinceMs, cluster.nowMs());
     catchUpRounds =
         wantsSwitchover && follower.appliedUntilMs() >= archiveMs ? catchUpRounds + 1 : 0;
     boolean isRequested = wantsSwitchover && !ownRequests(topology, records).isEmpty();

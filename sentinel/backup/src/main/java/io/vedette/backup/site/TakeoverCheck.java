@@ -49,7 +49,7 @@ final class TakeoverCheck {
               : Optional.of(
                   "the shards are not known to be at one cut; --allow-partial promotes them as"
                       + " they are, and can tear transactions");
-      case PROMOTE_PARTIAL, PROMOTE_MISSING_KEYS, REJOIN -> Optional.empty();
+      case PROMOTE_PARTIAL, PROMOTE_MISSING_KEYS, REJOIN, FORGET -> Optional.empty();
     };
   }
 

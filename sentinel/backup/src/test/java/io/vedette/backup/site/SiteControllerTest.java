@@ -16,6 +16,7 @@ import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.SiteHealth;
@@ -119,6 +120,13 @@ class SiteControllerTest {
 
     @Override
     public void keepDestination() {}
+
+    @Override
+    public void recordStandby(boolean hasStandby) {
+      int value = hasStandby ? SentinelGroup.WITH_STANDBY : SentinelGroup.WITHOUT_STANDBY;
+      topology =
+          topology.withSentinels(topology.sentinels().withSetting(SentinelGroup.ARCHIVING, value));
+    }
 
     @Override
     public void setArchiveDemand(ArchivePace.Demand demand) {}
@@ -246,12 +254,14 @@ class SiteControllerTest {
     runSeconds(20);
     assertThat(status().health().problems()).isEmpty();
     assertThat(status().health().warnings()).isEmpty();
+    assertThat(status().health().isRecorded()).isFalse();
     runSeconds(20);
     assertThat(status().health().isPrimaryMissing()).isTrue();
     assertThat(status().health().isUnconfirmed()).isTrue();
     new SiteRecord(SiteRecord.Kind.SEEN, 0, 7, 0).write(storage);
     runSeconds(1);
     assertThat(status().health().isUnconfirmed()).isFalse();
+    assertThat(status().health().isRecorded()).isTrue();
   }
 
   /** Runs one round per second with a working archiver, and returns the resulting role. */
@@ -317,7 +327,31 @@ class SiteControllerTest {
     runSeconds(1);
     assertThat(status().health().standbys())
         .containsExactly(new SiteHealth.Standby("8", 1_500, 1_000, false));
+    assertThat(SiteRecords.read(storage).has(SiteRecord.Kind.SEEN, 8))
+        .as("before the topology has it")
+        .isFalse();
+    runSeconds(11);
+    assertThat(cluster.topology.sentinels().hasStandby()).isTrue();
     assertThat(SiteRecords.read(storage).has(SiteRecord.Kind.SEEN, 8)).isTrue();
+  }
+
+  @Test
+  void aPrimaryForgetsOnlySilentStandbysAndOnlyOnRequest() throws IOException {
+    becomePrimary();
+    receiveReport();
+    controller.request(new SiteRequest(SiteRequest.Kind.FORGET, 0));
+    runSeconds(120);
+    assertThat(cluster.topology.sentinels().hasStandby()).isTrue();
+    assertThat(status().health().silentStandbys()).isOne();
+
+    controller.request(new SiteRequest(SiteRequest.Kind.FORGET, 0));
+    runSeconds(1);
+    assertThat(cluster.topology.sentinels().hasStandby()).isFalse();
+    assertThat(SiteRecords.read(storage).has(SiteRecord.Kind.SEEN, 8)).isFalse();
+
+    receiveReport();
+    runSeconds(11);
+    assertThat(cluster.topology.sentinels().hasStandby()).isTrue();
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.vedette.tests.simulation.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.client.Reply;
 import io.vedette.control.message.FenceAck;
 import io.vedette.control.message.LeaseGrant;
@@ -14,6 +15,7 @@ import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -150,6 +152,21 @@ class ReplicaLeaseSimTest {
     cluster.sentinels().getLast().setSettings(Map.of());
     scheduler.runFor(2_000);
     assertThat(servesWithoutSentinels()).isTrue();
+  }
+
+  @Test
+  void anArchiveWithoutAStandbyKeepsTheLeaseUnlessOneSentinelKnowsBetter() {
+    start(1, "in-sync");
+    Map<String, String> alone = new HashMap<>(ARCHIVE);
+    alone.put(ArchivedConfiguration.DESTINATION_WITHOUT_STANDBY, "/backups");
+    cluster.sentinels().forEach(it -> it.setSettings(alone));
+    scheduler.runFor(2_000);
+    assertThat(servesWithoutSentinels()).isTrue();
+
+    // A sentinel of release 0.9 reports the same.
+    cluster.sentinels().getLast().setSettings(ARCHIVE);
+    scheduler.runFor(2_000);
+    assertThat(servesWithoutSentinels()).isFalse();
   }
 
   private boolean servesWithoutSentinels() {

@@ -20,6 +20,7 @@ import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.history.ChangeHistory;
 import io.vedette.sentinel.history.HistoryEntry;
 import io.vedette.sentinel.view.CoreViews;
+import io.vedette.sentinel.view.FailureModel;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimSocket;
 import java.util.HashMap;
@@ -131,6 +132,10 @@ public final class SimSentinel extends SimStatefulProcess {
 
   public List<Problem> problems() {
     return core.diagnose(monotonicMs());
+  }
+
+  FailureModel failureModel() {
+    return core.views(monotonicMs()).failureModel();
   }
 
   public RecoveryView recoveryReport() {

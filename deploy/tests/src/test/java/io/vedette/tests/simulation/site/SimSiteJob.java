@@ -97,6 +97,11 @@ final class SimSiteJob implements SiteCluster {
   }
 
   @Override
+  public void recordStandby(boolean hasStandby) {
+    // The simulated sentinels have no backup settings. ReplicaLeaseSimTest covers their effect.
+  }
+
+  @Override
   public void setArchiveDemand(ArchivePace.Demand demand) {
     // The simulated archiver takes cuts often enough for a switchover.
   }
