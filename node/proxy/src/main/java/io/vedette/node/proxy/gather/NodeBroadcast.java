@@ -96,8 +96,7 @@ public final class NodeBroadcast {
   }
 
   private void onChecked(byte[] reply) {
-    if (checkRefusal == null
-        && new String(reply, StandardCharsets.UTF_8).startsWith("-ERR CONFIG SET failed")) {
+    if (checkRefusal == null && ShardError.isRefusedSetting(reply)) {
       checkRefusal = reply;
     }
     if (--missing > 0) {

@@ -115,4 +115,10 @@ public enum ShardError {
     return ReplyBytes.startsWith(
         ReplyBytes.ascii("-ERR unknown subcommand"), reply, 0, reply.length);
   }
+
+  /** Whether a node has examined a value for CONFIG SET, and refuses it. */
+  public static boolean isRefusedSetting(byte[] reply) {
+    return ReplyBytes.startsWith(
+        ReplyBytes.ascii("-ERR CONFIG SET failed"), reply, 0, reply.length);
+  }
 }
