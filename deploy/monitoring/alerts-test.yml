@@ -288,3 +288,19 @@ tests:
             exp_annotations:
               summary: shard-0 has the problem no-majority
               description: 'Run "vedette status" for the cause and the remedy, or look up the code in docs/RUNBOOK.md.'
+
+  - name: a disk is short of space only if a snapshot may not fit or it fills within an hour
+    interval: 1m
+    input_series:
+      - {series: 'vedette_disk_free_bytes{instance="a"}', values: '100x9'}
+      - {series: 'vedette_disk_needed_bytes{instance="a"}', values: '50x9'}
+      - {series: 'vedette_disk_hourly_loss_bytes{instance="a"}', values: '90x4 110x4'}
+    alert_rule_test:
+      - {alertname: VedetteDiskSpaceLow, eval_time: 4m}
+      - alertname: VedetteDiskSpaceLow
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: The disk of a is running out of space
+              description: The next rewrite or snapshot may not fit, or the disk will be full within an hour. Free space, or enlarge the disk.

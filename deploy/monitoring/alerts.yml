@@ -112,6 +112,13 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} cannot write to its disk'
           description: 'The disk hangs, is full or fails. A master hands over if a replica has a working disk, and otherwise rejects writes. See the log.'
+      - alert: VedetteDiskSpaceLow
+        expr: vedette_disk_free_bytes < vedette_disk_needed_bytes or vedette_disk_free_bytes < vedette_disk_hourly_loss_bytes
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The disk of {{ $labels.instance }} is running out of space'
+          description: 'The next rewrite or snapshot may not fit, or the disk will be full within an hour. Free space, or enlarge the disk.'
       - alert: VedetteDiskSlow
         expr: increase(redis_aof_delayed_fsync[5m]) > 0
         labels: {severity: warning}

@@ -18,6 +18,7 @@ import io.vedette.node.subsystem.shutdown.CopyShutdown;
 import io.vedette.node.subsystem.snapshot.FileSnapshots;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.slot.KeyPlacement;
@@ -37,6 +38,14 @@ public final class ServingState implements CopyState, Subsystem {
    * error if no sentinel is left.
    */
   static final int SUCCESSOR_MS = 10_000;
+
+  /** How long after a disk error the proxies hold writes for a handover that has not begun. */
+  private static final int DISK_HANDOVER_MS = 4_000;
+
+  /** A replica that works acknowledges every second. */
+  private static final int MAX_ACK_AGE_MS = 2_500;
+
+  private static final Refusal AWAITS_HANDOVER = Refusal.parse(ProxyCommands.AWAITS_HANDOVER);
 
   private static final long NEVER = Long.MIN_VALUE;
 
@@ -64,6 +73,9 @@ public final class ServingState implements CopyState, Subsystem {
 
   /** The time until which writes wait for a handover to finish; NEVER if there is no handover. */
   private long successorDueMs = NEVER;
+
+  /** When the current disk error first refused a proxied write. */
+  private long diskRefusedAtMs = NEVER;
 
   ServingState(
       ShardCopyContext copy,
@@ -193,7 +205,28 @@ public final class ServingState implements CopyState, Subsystem {
   @Override
   public Refusal diskRefusal() {
     Refusal refusal = aof.writeRefusal();
-    return refusal == null ? saves.writeRefusal() : refusal;
+    refusal = refusal == null ? saves.writeRefusal() : refusal;
+    if (refusal == null) {
+      diskRefusedAtMs = NEVER;
+    }
+    return refusal;
+  }
+
+  @Override
+  public Refusal proxiedDiskRefusal() {
+    Refusal refusal = diskRefusal();
+    if (refusal == null || control == null) {
+      return refusal;
+    }
+    if (control.role() != CopyRole.MASTER || control.isHandingOver()) {
+      return AWAITS_HANDOVER;
+    }
+    long nowMs = clock.monotonicMs();
+    diskRefusedAtMs = diskRefusedAtMs == NEVER ? nowMs : diskRefusedAtMs;
+    boolean hasSuccessor =
+        replication.replicas().attached().stream()
+            .anyMatch(it -> it.hasWorkingDisk(MAX_ACK_AGE_MS, nowMs));
+    return hasSuccessor && nowMs - diskRefusedAtMs < DISK_HANDOVER_MS ? AWAITS_HANDOVER : refusal;
   }
 
   @Override

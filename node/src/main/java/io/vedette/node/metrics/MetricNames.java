@@ -27,6 +27,9 @@ final class MetricNames {
           used_memory_rss redis_memory_used_rss_bytes 1 Resident set size of the process
           maxmemory redis_memory_max_bytes 1 maxmemory for all shard copies together; 0 if unlimited
           memory_limit vedette_memory_limit_bytes 1 The lower of maxmemory and the heap's capacity
+          disk_free vedette_disk_free_bytes 1 Free space on the disk of the data directory
+          disk_needed vedette_disk_needed_bytes 1 Space that the next rewrite or snapshot may need
+          disk_hourly_loss vedette_disk_hourly_loss_bytes 1 Free space lost per hour at a steady rate
           mem_uncounted vedette_mem_uncounted_bytes 1 Live memory that no shard copy counts
           mem_capacity vedette_mem_capacity_bytes 1 Data and backlog that the process can hold now
           mem_ledger_data vedette_mem_ledger_data_bytes 1 Keys and values

@@ -10,12 +10,37 @@ import java.util.stream.Stream;
 
 /** Reports the problems of a node's copies that its heartbeats do not show. */
 public final class NodeProblems {
+  private static final double MIB = 1 << 20;
+
   private NodeProblems() {}
 
   public static List<Problem> of(String node, List<CopyStatsSnapshot> copies) {
-    return copies.stream()
-        .flatMap(copy -> Stream.concat(checkDisk(node, copy).stream(), check(node, copy).stream()))
+    Stream<Problem> ofCopies =
+        copies.stream()
+            .flatMap(
+                copy -> Stream.concat(checkDisk(node, copy).stream(), check(node, copy).stream()));
+    return Stream.concat(
+            ofCopies, copies.stream().limit(1).flatMap(it -> checkSpace(node, it).stream()))
         .toList();
+  }
+
+  private static Optional<Problem> checkSpace(String node, CopyStatsSnapshot process) {
+    double freeBytes = process.number("disk_free");
+    double neededBytes = process.number("disk_needed");
+    double hourlyBytes = process.number("disk_hourly_loss");
+    if (freeBytes >= Math.max(neededBytes, hourlyBytes)) {
+      return Optional.empty();
+    }
+    String reason =
+        freeBytes < neededBytes
+            ? "but its next rewrite or snapshot may need " + Math.round(neededBytes / MIB) + " MB"
+            : "and will be full in about "
+                + Math.round(Math.ceil(60 * freeBytes / hourlyBytes))
+                + " min at the present rate";
+    return Optional.of(
+        ProblemCode.DISK_SPACE_LOW.of(
+            node,
+            "the disk of " + node + " has " + Math.round(freeBytes / MIB) + " MB free, " + reason));
   }
 
   private static Optional<Problem> checkDisk(String node, CopyStatsSnapshot copy) {

@@ -65,6 +65,7 @@ public final class NodeHttpRoutes {
   /** Empty if there is no HTTP port. */
   private Optional<WebUsers> users = Optional.empty();
 
+  private final DiskSpaceHistory disk = new DiskSpaceHistory();
   private volatile Topology topology = Topology.none();
   private volatile Function<List<CopyStatsSnapshot>, List<String>> readiness =
       CopyReadiness::ofServer;
@@ -143,8 +144,7 @@ public final class NodeHttpRoutes {
             stats()
                 .thenApply(all -> NodeProblems.of(node.name(), all))
                 .thenApply(found -> failedSaves.encodeWith(node.name(), found)));
-    DiskSpaceHistory disk = new DiskSpaceHistory();
-    sampleDiskSpace(directory, disk, MemberContext.current());
+    sampleDiskSpace(() -> directory, MemberContext.current());
     peerQueries.answer(
         DashboardQueries.NODE_USE, _ -> stats().thenApply(all -> NodeStatsJson.of(all, disk)));
     peerQueries.answer(
@@ -153,14 +153,13 @@ public final class NodeHttpRoutes {
   }
 
   /** Repeats itself off the event loops, because a hung disk blocks the measurement. */
-  private static void sampleDiskSpace(
-      Path directory, DiskSpaceHistory history, MemberContext member) {
+  void sampleDiskSpace(Supplier<Path> directory, MemberContext member) {
     if (member.isHalted()) {
       return;
     }
-    history.add(directory.toFile().getUsableSpace());
+    disk.add(directory.get().toFile().getUsableSpace());
     CompletableFuture.delayedExecutor(DiskSpaceHistory.SAMPLE_EVERY_MS, TimeUnit.MILLISECONDS)
-        .execute(() -> sampleDiskSpace(directory, history, member));
+        .execute(() -> sampleDiskSpace(directory, member));
   }
 
   Optional<WebUsers> users() {
@@ -211,6 +210,6 @@ public final class NodeHttpRoutes {
                     },
                     copy.thread())));
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
-        .thenApply(_ -> asked.stream().map(CompletableFuture::join).toList());
+        .thenApply(_ -> disk.addForecast(asked.stream().map(CompletableFuture::join).toList()));
   }
 }

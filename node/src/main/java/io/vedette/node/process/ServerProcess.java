@@ -1,6 +1,7 @@
 package io.vedette.node.process;
 
 import io.vedette.auth.login.LoginDirectives;
+import io.vedette.http.WebDirectives;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.settings.ServerDirectives;
@@ -15,6 +16,7 @@ import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigFile;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.logging.ServerLog;
+import io.vedette.runtime.process.MemberContext;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.transport.CpuList;
 import io.vedette.transport.FileDescriptorBudget;
@@ -88,6 +90,9 @@ public final class ServerProcess {
             loops.executors(),
             Optional.empty(),
             gracefulShutdown);
+    if (config.get(WebDirectives.PORT) != 0) {
+      web.sampleDiskSpace(() -> config.get(ServerDirectives.DIR), MemberContext.current());
+    }
     ShardCopyLauncher.Host host =
         new ShardCopyLauncher.Host(
             loops, config, file, MemorySubsystem.ofThisProcess(config), gracefulShutdown, web);

@@ -38,11 +38,15 @@ public record Problem(ProblemCode code, String subject, String cause, String rem
     return code == other.code && subject.equals(other.subject);
   }
 
-  /** Returns whether this problem is the true reason for the silence that the other one reports. */
+  /**
+   * Returns whether this problem makes the other one redundant, such as by giving the true reason
+   * for a silence.
+   */
   public boolean explains(Problem other) {
     return subject.equals(other.subject)
         && switch (code) {
           case PROCESS_REFUSED -> other.code == ProblemCode.PROCESS_DOWN;
+          case DISK_FAILED -> other.code == ProblemCode.DISK_SPACE_LOW;
           case SCRIPT_BUSY, SCRIPT_TIMEOUT -> other.code == ProblemCode.MASTER_CUT_OFF;
           default -> false;
         };

@@ -52,6 +52,7 @@ public enum ProblemCode {
   DISK_SLOW(
       Severity.WARNING,
       "reduce the other load on the disk, or use a faster one; after a repair, wait 30 s"),
+  DISK_SPACE_LOW(Severity.WARNING, "free space on the disk of the node's 'dir', or enlarge it"),
   REPLICA_EXCLUDED(Severity.WARNING, "start the replica's node, or repair its disk or network"),
   REPLICA_SYNCING(Severity.WARNING, "wait until the replica has caught up"),
   AOF_INCOMPLETE(

@@ -519,6 +519,12 @@ public final class ProxyCommands {
    */
   public static final String CHECK = "CHECK";
 
+  /**
+   * The error of a master that refuses writes until its handover, but still serves reads (since
+   * release 0.10).
+   */
+  public static final String AWAITS_HANDOVER = "MASTERDOWN This master cannot write to its disk.";
+
   private ProxyCommands() {}
 
   /**

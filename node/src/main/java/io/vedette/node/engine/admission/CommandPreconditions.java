@@ -173,6 +173,15 @@ public final class CommandPreconditions {
     }
     boolean writes = spec.isWrite() || executed != null && executed.writes();
     Refusal diskRefusal = diskRefusal(spec);
+    if (diskRefusal != null
+        && session.proxy() != null
+        && !spec.name().equals(RESUME)
+        && (writes || mayWrite(spec, executed))) {
+      Refusal refusal = copy.proxiedDiskRefusal();
+      if (refusal != null && refusal.retry() == ErrorCode.Retry.IN_ORDER) {
+        return refusal;
+      }
+    }
     if (diskRefusal != null && (writes || spec.name().equals(PING))) {
       return diskRefusal;
     }

@@ -62,6 +62,13 @@ public interface CopyState {
   }
 
   /**
+   * Like {@link #diskRefusal}, for a write that a proxy can hold until another copy is the master.
+   */
+  default Refusal proxiedDiskRefusal() {
+    return diskRefusal();
+  }
+
+  /**
    * Like {@link #diskRefusal}, but null while the copy can still store its replication log, as in
    * its reserved space.
    */

@@ -232,6 +232,7 @@ public final class ConditionReporter implements Subsystem {
   public void reportStats(InfoSection section, StatsSink out) {
     if (section == InfoSection.PERSISTENCE) {
       out.flag("disk_failed", !diskHealth().isWorking());
+      out.metricOnly("saves_at_shutdown", savesAtShutdown.getAsBoolean() ? 1 : 0);
       String error = saver.writeRefusal() != null ? saver.lastFailure() : aof.diskError();
       if (!error.isEmpty()) {
         out.text("disk_error", error);

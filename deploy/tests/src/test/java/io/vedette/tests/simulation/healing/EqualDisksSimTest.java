@@ -38,6 +38,15 @@ class EqualDisksSimTest {
   }
 
   @Test
+  void clientsDoNotNoticeOneFullDisk() {
+    run(
+        cluster -> {
+          cluster.fillOneDisk();
+          assertThat(cluster.takeErrors()).isEmpty();
+        });
+  }
+
+  @Test
   void fullDisksStopOnlyWrites() {
     run(
         cluster -> {

@@ -131,6 +131,28 @@ final class EqualDisksSimulation {
     }
   }
 
+  /** Fills the disk of one master, until that has handed over. */
+  void fillOneDisk() {
+    String master = cluster.shardOf(writes.keys().getFirst()).master();
+    note("fill the disk of " + master);
+    cluster.node(master).disk().limitFreeSpace(0);
+    String value = "v".repeat(20_000);
+    List<String> script =
+        List.of(
+            "EVAL",
+            "return redis.call('SET', KEYS[1], ARGV[1])",
+            "1",
+            "{" + writes.keys().getFirst() + "}",
+            value);
+    for (int i = 0; i < 20; i++) {
+      writes.burst();
+      assertThat(callProxy(List.of(script), 3_000).getFirst().text()).isEqualTo("OK");
+      commitAcrossShards();
+      runFor(100);
+    }
+    assertThat(cluster.shardOf(writes.keys().getFirst()).master()).isNotEqualTo(master);
+  }
+
   void failAllDiskWrites() {
     note("fail all disk writes");
     cluster.nodes().forEach(node -> node.setDiskFull(true));

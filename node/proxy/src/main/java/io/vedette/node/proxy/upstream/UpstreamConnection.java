@@ -61,6 +61,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   private final UpstreamPipeline pipeline;
   private final Use use;
   private final ReadBypass readBypass;
+  private long writesRefusedUntilMs = Long.MIN_VALUE;
   private final WatchStatus watch = new WatchStatus();
   private final UpstreamLiveness liveness;
 
@@ -157,7 +158,13 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
         && state().isEstablished()
         && (isSilentFor(ReadBypass.DELAY_MS)
                 && (pipeline.sentCount() > 0 || !state().hasValidHandshake())
-            || pipeline.awaitsOutcomes());
+            || pipeline.awaitsOutcomes()
+            || core.nowMs() < writesRefusedUntilMs);
+  }
+
+  /** Each resent write makes the master refuse the reads behind it too. */
+  void onWritesRefused() {
+    writesRefusedUntilMs = core.nowMs() + ReconnectBackoff.LAST_RETRY_MS;
   }
 
   /** Writes the reports of slow commands ahead of a batch, and returns their number. */

@@ -273,6 +273,9 @@ final class UpstreamPipeline {
   void onReply(byte[] bytes, int from, int to) {
     window.onReply(core.nowNs());
     ShardError error = ShardError.of(bytes, from, to);
+    if (error == ShardError.REFUSED && ShardError.refusesOnlyWrites(bytes, from, to)) {
+      upstream.onWritesRefused();
+    }
     boolean isUnconfirmed = numbering.takeUnconfirmedMark();
     PendingCommand command = queue.get(0);
     if (command.attempt().trySkipReply(error == ShardError.REFUSED)) {

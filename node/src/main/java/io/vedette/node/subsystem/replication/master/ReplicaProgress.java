@@ -293,6 +293,17 @@ public final class ReplicaProgress {
     return isReplicaOnline() && lagMs(nowMs) <= maxLagMs;
   }
 
+  /**
+   * Whether the replica is a copy of the shard, and has recently reported that it can write to its
+   * disk.
+   */
+  public boolean hasWorkingDisk(long maxLagMs, long nowMs) {
+    return isShardCopy()
+        && isGood(maxLagMs, nowMs)
+        && persistence != null
+        && !persistence.isFailing();
+  }
+
   public long sessionId() {
     return sessionId;
   }

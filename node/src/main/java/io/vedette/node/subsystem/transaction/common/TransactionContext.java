@@ -284,10 +284,10 @@ public final class TransactionContext {
       return null;
     }
     client.confirmedBy(policy);
-    Refusal refusal = copy.state().diskRefusal();
+    Refusal refusal = copy.state().proxiedDiskRefusal();
     refusal = refusal == null ? copy.state().writeRefusal(client) : refusal;
     if (refusal != null) {
-      return refusal.is(ErrorCode.READONLY)
+      return refusal.is(ErrorCode.READONLY) || refusal.is(ErrorCode.MASTERDOWN)
           ? TransactionErrors.retry(shard + " has no master")
           : refusal;
     }

@@ -61,6 +61,9 @@ public enum ShardError {
 
   private static final byte[] EXEC_REFUSED = ReplyBytes.ascii("-" + EXEC_REFUSED_PREFIX);
 
+  private static final byte[] AWAITS_HANDOVER =
+      ReplyBytes.ascii("-" + ProxyCommands.AWAITS_HANDOVER);
+
   private final Retry retry;
   private final List<byte[]> prefixes;
 
@@ -114,6 +117,11 @@ public enum ShardError {
   public static boolean isUnknownSubcommand(byte[] reply) {
     return ReplyBytes.startsWith(
         ReplyBytes.ascii("-ERR unknown subcommand"), reply, 0, reply.length);
+  }
+
+  /** Whether a reply that is {@link #REFUSED} concerns only writes. */
+  public static boolean refusesOnlyWrites(byte[] bytes, int from, int to) {
+    return ReplyBytes.startsWith(AWAITS_HANDOVER, bytes, from, to);
   }
 
   /** Whether a node has examined a value for CONFIG SET, and refuses it. */
