@@ -105,11 +105,19 @@ class WaitMessagesTest {
   @EnumSource
   void aDemotionRepliesBeforeItsTurnEndsAndOnlyOnce(Queued queued) {
     waitUntil(queued);
+    hasLease = false;
     rig.replication.follow(new Endpoint("master", 7000), 0, rig.nowMs);
     assertThat(client.take()).startsWith("-UNBLOCKED force unblock");
     rig.replication.becomeMaster(0);
     assertThat(client.send("WAIT 1 0")).isEmpty();
     assertThat(deliverAll()).isEmpty();
+  }
+
+  @Test
+  void aWaitThatWasMetBeforeADemotionKeepsItsResult() {
+    waitUntil(Queued.RESULT);
+    rig.replication.follow(new Endpoint("master", 7000), 0, rig.nowMs);
+    assertThat(client.take()).isEqualTo(":1");
   }
 
   @Test

@@ -312,6 +312,12 @@ public final class OffsetWaits implements Waits {
   }
 
   public void onDemoted() {
+    // A result that is already in the mailbox still counts while the lease lasts.
+    for (WaitMessage message : List.copyOf(inMailbox)) {
+      if (message instanceof WaitResult result && inMailbox.remove(message)) {
+        deliver(gate.tryPass() ? result : result(result.request(), Outcome.DEMOTED));
+      }
+    }
     end(_ -> true, Outcome.DEMOTED);
   }
 
@@ -326,7 +332,7 @@ public final class OffsetWaits implements Waits {
     Predicate<OffsetWait> tryEnd =
         request -> selected.test(request) && ended.add(result(request, outcome));
     pending.removeIf(tryEnd);
-    inMailbox.removeIf(message -> tryEnd.test(message.request()));
+    inMailbox.removeIf(message -> message instanceof AwaitOffset && tryEnd.test(message.request()));
     deliverEnded();
   }
 
