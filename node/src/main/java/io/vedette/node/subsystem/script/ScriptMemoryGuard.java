@@ -51,7 +51,10 @@ final class ScriptMemoryGuard {
   private final LongSupplier dataBytes;
 
   private long uncheckedBytes;
-  private long commandBytes;
+
+  /** The script's commands, and the data that it has added before others last ran. */
+  private long loggedBytes;
+
   private long dataAtStartBytes;
   private long dataAtCheckBytes;
 
@@ -76,7 +79,7 @@ final class ScriptMemoryGuard {
 
   void reset() {
     uncheckedBytes = 0;
-    commandBytes = 0;
+    loggedBytes = 0;
     dataAtStartBytes = UNKNOWN;
     minUsedBytes = Long.MAX_VALUE;
     firstLiveBytes = UNKNOWN;
@@ -85,7 +88,7 @@ final class ScriptMemoryGuard {
   /** Returns the action that restores the state of the running script after others have run. */
   Runnable suspend() {
     long savedUncheckedBytes = uncheckedBytes;
-    long savedCommandBytes = commandBytes;
+    long savedWrittenBytes = writtenBytes();
     long savedMinUsedBytes = minUsedBytes;
     long savedFirstLiveBytes = firstLiveBytes;
     long savedLastLiveBytes = lastLiveBytes;
@@ -93,7 +96,7 @@ final class ScriptMemoryGuard {
       // The data that others have written meanwhile does not count against this script.
       dataAtStartBytes = UNKNOWN;
       uncheckedBytes = savedUncheckedBytes;
-      commandBytes = savedCommandBytes;
+      loggedBytes = savedWrittenBytes;
       minUsedBytes = savedMinUsedBytes;
       firstLiveBytes = savedFirstLiveBytes;
       lastLiveBytes = savedLastLiveBytes;
@@ -109,7 +112,8 @@ final class ScriptMemoryGuard {
   /** Like {@link #addReply}, for a write that is about to run. */
   boolean addWrite(int bytes) {
     uncheckedBytes += bytes;
-    commandBytes += bytes;
+    // The buffer of the unreplicated commands grows by doubling.
+    loggedBytes += 2L * bytes;
     long currentBytes = dataBytes.getAsLong();
     if (dataAtStartBytes == UNKNOWN) {
       dataAtStartBytes = currentBytes;
@@ -154,9 +158,8 @@ final class ScriptMemoryGuard {
     return heap.usedBytes() + bytes <= limitBytes() && !checkDataExceeded(bytes);
   }
 
-  /** The buffer of the unreplicated commands grows by doubling. */
   long writtenBytes() {
-    return Math.max(0, grownBytes()) + 2 * commandBytes;
+    return Math.max(0, grownBytes()) + loggedBytes;
   }
 
   private long grownBytes() {

@@ -73,6 +73,17 @@ class ScriptMemoryGuardTest {
   }
 
   @Test
+  void writtenBytesOutlastAPause() {
+    guard.addWrite(10);
+    dataBytes += MIB;
+    Runnable resume = guard.suspend();
+    guard.reset();
+    dataBytes += 5 * MIB;
+    resume.run();
+    assertThat(guard.writtenBytes()).isEqualTo(MIB + 20);
+  }
+
+  @Test
   void garbageStopsNoScript() {
     assertThat(write(() -> heap.garbageBytes += MIB)).isEqualTo(2_000);
     assertThat(heap.collections).isLessThan(10);
