@@ -145,9 +145,17 @@ public final class BackupConfig {
     }
   }
 
+  boolean isStandbyRecorded() {
+    return value(ArchivedConfiguration.STANDBY_STATE, "")
+        .equals(ArchivedConfiguration.STANDBY_RECORDED);
+  }
+
   void recordStandby(String destination, boolean hasStandby) {
-    String name = ArchivedConfiguration.DESTINATION_WITHOUT_STANDBY;
-    String wanted = hasStandby ? "" : destination;
+    String name = ArchivedConfiguration.STANDBY_STATE;
+    String wanted =
+        hasStandby
+            ? ArchivedConfiguration.STANDBY_RECORDED
+            : ArchivedConfiguration.NO_STANDBY_AT + destination;
     if (!value(name, "").equals(wanted)) {
       publisher.accept(name, wanted);
     }

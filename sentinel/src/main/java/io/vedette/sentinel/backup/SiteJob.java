@@ -178,6 +178,11 @@ final class SiteJob implements SiteCluster {
   }
 
   @Override
+  public boolean isStandbyRecorded() {
+    return settings.isStandbyRecorded();
+  }
+
+  @Override
   public void setArchiveDemand(ArchivePace.Demand demand) {
     archiver.get().ifPresent(running -> running.pace().set(demand));
   }

@@ -36,7 +36,8 @@ public final class DesiredState {
     isArchiving =
         !destination.isEmpty() && "yes".equals(settings.get(BackupSettings.ARCHIVE.name()));
     hasStandby =
-        !destination.equals(settings.get(ArchivedConfiguration.DESTINATION_WITHOUT_STANDBY));
+        !(ArchivedConfiguration.NO_STANDBY_AT + destination)
+            .equals(settings.get(ArchivedConfiguration.STANDBY_STATE));
   }
 
   /** Returns this sentinel's values of the settings that the topology records, by name. */

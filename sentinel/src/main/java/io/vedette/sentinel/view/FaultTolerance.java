@@ -49,11 +49,10 @@ public final class FaultTolerance {
     Map<String, Set<String>> members =
         model.group(
             CopyLocation::node, it -> Optional.of(it.name()).filter(_ -> it.role() != Role.PROXY));
-    if (!zones.containsKey("") && zones.values().stream().allMatch(this::keepsProxyAndWrites)) {
-      return describeSurvival("zone", zones);
-    }
     if (hosts.values().stream().allMatch(this::keepsProxyAndWrites)) {
-      return describeSurvival("host", hosts);
+      boolean survivesZones =
+          !zones.containsKey("") && zones.values().stream().allMatch(this::keepsProxyAndWrites);
+      return survivesZones ? describeSurvival("zone", zones) : describeSurvival("host", hosts);
     }
     return members.keySet().stream()
         .filter(name -> !keepsWriting(Set.of(name)))
@@ -83,7 +82,8 @@ public final class FaultTolerance {
   /** Returns whether all shards accept writes without these processes, and without an operator. */
   public boolean keepsWriting(Set<String> lost) {
     boolean hasLeases =
-        !model.isQuorumAtRisk(lost) || model.servesWithoutSentinels(lost) && !hasLagLimit();
+        model.running(Role.SENTINEL, lost) >= model.neededSentinels()
+            || model.servesWithoutSentinels(lost) && !hasLagLimit();
     return hasLeases
         && model.shardsAtRisk(lost).isEmpty()
         && model.shardsWithoutMajority(lost).isEmpty()
@@ -126,7 +126,10 @@ public final class FaultTolerance {
     } else if (policy == ConfirmPolicy.MAJORITY_DISK && hasNoFallback()) {
       effect = "loses no write" + exception();
     } else {
-      effect = settings.get("appendfsync").equals("no") ? "can lose 30 s" : "can lose 2 s";
+      effect =
+          settings.get("appendfsync").equals("no")
+              ? "can lose all that the kernel has not written (appendfsync no)"
+              : "can lose 2 s";
     }
     return "a power failure of all hosts " + effect;
   }
@@ -135,7 +138,12 @@ public final class FaultTolerance {
     if (!backups.isEnabled()) {
       return "loses everything (no scheduled backups)";
     }
-    return backups.isArchiving() ? "leaves the archive" : "leaves the last backup";
+    if (backups.ageSeconds() < 0) {
+      return "can lose everything (no good backup known)";
+    }
+    return backups.isArchiving() && backups.archiveLagMs() >= 0
+        ? "leaves the archive"
+        : "leaves the last backup";
   }
 
   private boolean hasNoFallback() {

@@ -32,8 +32,14 @@ public record ArchivedConfiguration(
   /** An internal setting with the destination that a cluster has shared with another site. */
   public static final String SHARED_DESTINATION = "backup-shared-destination";
 
-  /** An internal setting with the destination, if its last listing has shown no standby. */
-  public static final String DESTINATION_WITHOUT_STANDBY = "backup-destination-without-standby";
+  /**
+   * An internal setting that is {@link #STANDBY_RECORDED}, or else {@link #NO_STANDBY_AT} followed
+   * by the last listed destination.
+   */
+  public static final String STANDBY_STATE = "backup-standby-state";
+
+  public static final String STANDBY_RECORDED = "recorded";
+  public static final String NO_STANDBY_AT = "none at ";
 
   /** Settings that describe one cluster or its temporary state, rather than the database. */
   private static final Set<String> LOCAL =
@@ -44,7 +50,7 @@ public record ArchivedConfiguration(
           "keep-expired-until",
           "backup-destination",
           SHARED_DESTINATION,
-          DESTINATION_WITHOUT_STANDBY,
+          STANDBY_STATE,
           "backup-standby-delay");
 
   private static final String USER = "user.";

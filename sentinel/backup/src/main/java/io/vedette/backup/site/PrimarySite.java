@@ -32,7 +32,10 @@ final class PrimarySite {
   private static final int PROVING_RENEWALS = 4;
 
   /** A running standby reports six times in this period. */
-  private static final long MAX_SILENCE_MS = 60_000;
+  static final long MAX_SILENCE_MS = 60_000;
+
+  /** Outlasts a change of the topology that an earlier listing without a standby has caused. */
+  private static final long SETTLE_MS = 3_000;
 
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -83,7 +86,9 @@ final class PrimarySite {
     if (records.isShared()) {
       cluster.keepDestination();
     }
-    cluster.recordStandby(!records.standbysOf(topology.databaseId()).isEmpty());
+    // A recorded standby may still follow an earlier destination, so only an operator removes it.
+    cluster.recordStandby(
+        cluster.isStandbyRecorded() || !records.standbysOf(topology.databaseId()).isEmpty());
     cluster.setArchiveDemand(demand(site, records));
     if (site.role() == SiteRole.HANDING_OVER) {
       handOver(topology, primary);
@@ -135,9 +140,11 @@ final class PrimarySite {
             .map(id -> records.reportsOf(id).getLast())
             .toList();
     recordedSinceMs =
-        topology.sentinels().hasStandby() ? Math.min(recordedSinceMs, cluster.nowMs()) : NEVER;
+        topology.sentinels().hasStandby() && !reports.isEmpty()
+            ? Math.min(recordedSinceMs, cluster.nowMs())
+            : NEVER;
     // A later cut shows that the masters could still be reached, and so receive the topology.
-    if (cluster.archivedUntilMs() >= recordedSinceMs) {
+    if (cluster.archivedUntilMs() - SETTLE_MS >= recordedSinceMs) {
       for (StandbyReport report : reports) {
         destination.mark(SiteRecord.Kind.SEEN, report.siteId(), records);
       }
@@ -146,9 +153,11 @@ final class PrimarySite {
 
   /** Deletes the records of the silent standbys. One that runs again makes itself known again. */
   void forgetSilentStandbys(SiteRecords records) throws IOException {
-    for (long siteId : silentStandbys(records)) {
+    List<Long> silent = silentStandbys(records);
+    for (long siteId : silent) {
       destination.forget(siteId, records);
     }
+    cluster.recordStandby(!silent.containsAll(records.standbysOf(cluster.topology().databaseId())));
   }
 
   private List<Long> silentStandbys(SiteRecords records) {
@@ -162,7 +171,11 @@ final class PrimarySite {
 
   /** Thread-safe. */
   SiteHealth health(long writableTerm) {
-    return SiteHealth.ofPrimary(writableTerm, standbys(), silentStandbys(listing).size());
+    boolean isUnlisted =
+        cluster.isStandbyRecorded()
+            && listing.standbysOf(cluster.topology().databaseId()).isEmpty();
+    return SiteHealth.ofPrimary(
+        writableTerm, standbys(), isUnlisted ? 1 : silentStandbys(listing).size());
   }
 
   private List<SiteHealth.Standby> standbys() {

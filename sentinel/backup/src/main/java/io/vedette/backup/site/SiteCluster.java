@@ -42,6 +42,9 @@ public interface SiteCluster {
    */
   void recordStandby(boolean hasStandby);
 
+  /** Returns the last value of {@link #recordStandby} from any sentinel; false if there is none. */
+  boolean isStandbyRecorded();
+
   void setArchiveDemand(ArchivePace.Demand demand);
 
   /** Returns the time up to which this sentinel has archived all writes; 0 if it has not. */

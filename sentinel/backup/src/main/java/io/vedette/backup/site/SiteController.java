@@ -170,6 +170,10 @@ public final class SiteController {
 
   private boolean step(Topology topology, Optional<SiteRequest> request) throws IOException {
     SiteState site = topology.site();
+    if (!site.role().isArchiving()) {
+      // After a promotion, the other sites are this one's standbys.
+      cluster.recordStandby(true);
+    }
     if (site.role().isFollowing() || site.role() == SiteRole.PROMOTING) {
       return standby.step(topology, request, delayMs);
     }
@@ -186,6 +190,8 @@ public final class SiteController {
     awaitMasters(topology);
     if (request.filter(it -> it.kind() == SiteRequest.Kind.FORGET).isPresent()) {
       primary.forgetSilentStandbys(destination.read());
+      // The cached listing would record them again.
+      unusedUntilMs = 0;
     }
     try {
       return primary.step(topology, readAsPrimary(topology));

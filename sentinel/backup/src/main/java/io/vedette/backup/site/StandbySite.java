@@ -59,7 +59,12 @@ final class StandbySite {
   private volatile long readMs;
 
   private volatile long unconfirmedSinceMs = NEVER;
-  private volatile boolean isRecorded;
+
+  /**
+   * Until when the confirmation that was read last is valid. The primary can forget a silent
+   * standby.
+   */
+  private volatile long recordedUntilMs;
 
   /** Since when the destination lists this standby. Until then, an idle primary uploads rarely. */
   private volatile long listedSinceMs = NEVER;
@@ -101,7 +106,7 @@ final class StandbySite {
         TakeoverCheck.obstacle(follower.masters()).orElse(""),
         Math.max(advancedMs, listedSinceMs) < silentBeforeMs,
         unconfirmedSinceMs < silentBeforeMs,
-        isRecorded,
+        cluster.nowMs() < recordedUntilMs,
         List.of(),
         0);
   }
@@ -178,7 +183,8 @@ final class StandbySite {
     SiteState site = topology.site();
     long startMs = cluster.nowMs();
     SiteRecords records = destination.read();
-    isRecorded = records.has(SiteRecord.Kind.SEEN, topology.databaseId());
+    boolean isRecorded = records.has(SiteRecord.Kind.SEEN, topology.databaseId());
+    recordedUntilMs = isRecorded ? cluster.nowMs() + PrimarySite.MAX_SILENCE_MS : 0;
     primary = records.primary();
     boolean isNamed = isNamed(topology);
     boolean isNewPeer =

@@ -122,6 +122,11 @@ class SiteControllerTest {
     public void keepDestination() {}
 
     @Override
+    public boolean isStandbyRecorded() {
+      return topology.sentinels().hasStandby();
+    }
+
+    @Override
     public void recordStandby(boolean hasStandby) {
       int value = hasStandby ? SentinelGroup.WITH_STANDBY : SentinelGroup.WITHOUT_STANDBY;
       topology =
@@ -262,6 +267,9 @@ class SiteControllerTest {
     runSeconds(1);
     assertThat(status().health().isUnconfirmed()).isFalse();
     assertThat(status().health().isRecorded()).isTrue();
+    isStorageDown = true;
+    runSeconds(61);
+    assertThat(status().health().isRecorded()).as("it may have been forgotten").isFalse();
   }
 
   /** Runs one round per second with a working archiver, and returns the resulting role. */
@@ -333,6 +341,19 @@ class SiteControllerTest {
     runSeconds(11);
     assertThat(cluster.topology.sentinels().hasStandby()).isTrue();
     assertThat(SiteRecords.read(storage).has(SiteRecord.Kind.SEEN, 8)).isTrue();
+  }
+
+  @Test
+  void aStandbyStaysRecordedAtADestinationThatLacksItsFiles() throws IOException {
+    runSeconds(1);
+    becomePrimary();
+    runSeconds(20);
+    assertThat(cluster.topology.sentinels().hasStandby()).isTrue();
+    assertThat(status().health().silentStandbys()).isOne();
+
+    controller.request(new SiteRequest(SiteRequest.Kind.FORGET, 0));
+    runSeconds(1);
+    assertThat(cluster.topology.sentinels().hasStandby()).isFalse();
   }
 
   @Test

@@ -158,7 +158,8 @@ class ReplicaLeaseSimTest {
   void anArchiveWithoutAStandbyKeepsTheLeaseUnlessOneSentinelKnowsBetter() {
     start(1, "in-sync");
     Map<String, String> alone = new HashMap<>(ARCHIVE);
-    alone.put(ArchivedConfiguration.DESTINATION_WITHOUT_STANDBY, "/backups");
+    alone.put(
+        ArchivedConfiguration.STANDBY_STATE, ArchivedConfiguration.NO_STANDBY_AT + "/backups");
     cluster.sentinels().forEach(it -> it.setSettings(alone));
     scheduler.runFor(2_000);
     assertThat(servesWithoutSentinels()).isTrue();

@@ -102,6 +102,11 @@ final class SimSiteJob implements SiteCluster {
   }
 
   @Override
+  public boolean isStandbyRecorded() {
+    return true;
+  }
+
+  @Override
   public void setArchiveDemand(ArchivePace.Demand demand) {
     // The simulated archiver takes cuts often enough for a switchover.
   }
