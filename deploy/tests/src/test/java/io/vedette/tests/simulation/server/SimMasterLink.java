@@ -6,15 +6,10 @@ import io.vedette.node.log.ReplicationHistory;
 import io.vedette.node.subsystem.replication.common.LinkEvent;
 import io.vedette.node.subsystem.replication.common.MasterTarget;
 import io.vedette.node.subsystem.replication.common.MasterView;
-import io.vedette.node.subsystem.replication.common.PersistenceReport;
-import io.vedette.node.subsystem.replication.common.SnapshotSize;
-import io.vedette.node.subsystem.replication.replica.MasterHandshake;
 import io.vedette.node.subsystem.replication.replica.MasterInput;
 import io.vedette.node.subsystem.replication.replica.MasterLink;
-import io.vedette.protocol.psync.Replconf;
-import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.node.subsystem.replication.replica.MasterLinkCore;
 import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.store.snapshot.SnapshotLoader;
 import io.vedette.tests.simulation.world.ProtocolEvent;
 import io.vedette.tests.simulation.world.SimSocket;
@@ -23,39 +18,45 @@ import java.util.Deque;
 import java.util.function.Function;
 
 /**
- * The receiving end of a replication or slot migration connection, with the real handshake and
- * stream parser. Replaces the {@link MasterLink} actor.
+ * Runs the {@link MasterLinkCore} of a replication or slot migration connection on a simulated
+ * socket. Replaces the {@link MasterLink} actor.
  */
 final class SimMasterLink
     implements ChildActorsAdapter.Child<MasterLink.Message>,
         SimSocket.Handler,
-        MasterInput.Listener {
+        MasterLinkCore.Connection {
   private final SimCopy copy;
-  private final MasterTarget target;
-  private final int number;
   private final Function<LinkEvent, SubsystemMessage> toMessage;
-  private final MasterInput input;
+  private final MasterLinkCore core;
   private final SimSocket socket;
   private final Deque<byte[]> unread = new ArrayDeque<>();
   private boolean isReading = true;
-  private boolean isOver;
-  private long heardMs;
+  private boolean hasStreamed;
 
   SimMasterLink(
       SimCopy copy, MasterTarget target, Function<LinkEvent, SubsystemMessage> toMessage) {
     this.copy = copy;
-    this.target = target;
-    this.number = target.number();
     this.toMessage = toMessage;
-    String psyncId =
-        copy.node().takeForcedFullSync(copy.shard()) ? ReplicationHistory.NO_ID : target.psyncId();
-    MasterHandshake handshake =
-        new MasterHandshake(target.settings(), psyncId, target.psyncOffset(), target.takeOver());
-    this.input = new MasterInput(handshake, this::snapshotTarget, CommandBatch::new, this);
+    this.core =
+        new MasterLinkCore(
+            copy.node().takeForcedFullSync(copy.shard()) ? withoutHistory(target) : target,
+            this,
+            this::report,
+            this::snapshotTarget);
     this.socket = copy.node().network().connect(copy.node(), target.master(), this);
-    this.heardMs = copy.monotonicMs();
-    report(new LinkEvent.Changed(number, MasterView.Link.CONNECTING));
-    checkTimeout();
+    core.start();
+    startTimer();
+  }
+
+  private static MasterTarget withoutHistory(MasterTarget target) {
+    return new MasterTarget(
+        target.number(),
+        target.master(),
+        target.settings(),
+        ReplicationHistory.NO_ID,
+        target.psyncOffset(),
+        target.takeOver(),
+        target.timeoutMs());
   }
 
   private MasterInput.SnapshotTarget snapshotTarget() {
@@ -63,11 +64,29 @@ final class SimMasterLink
     return new MasterInput.SnapshotTarget(keyspace, new SnapshotLoader(keyspace));
   }
 
-  private void checkTimeout() {
-    if (isReading && copy.monotonicMs() - heardMs > target.timeoutMs()) {
-      failed("timeout");
-    } else if (!isOver) {
-      copy.node().schedule(1_000_000, this::checkTimeout);
+  private void startTimer() {
+    copy.node()
+        .schedule(
+            1_000_000,
+            () -> {
+              core.on(MasterLink.EverySecond.INSTANCE);
+              if (!core.isClosed()) {
+                startTimer();
+              }
+            });
+  }
+
+  private void report(LinkEvent event) {
+    if (event instanceof LinkEvent.Stream stream) {
+      SlowCommands.charge(copy.node(), stream.batch());
+    }
+    copy.tell(toMessage.apply(event));
+    boolean startsStream =
+        event instanceof LinkEvent.Loaded || event instanceof LinkEvent.Continued;
+    hasStreamed |= startsStream;
+    if (startsStream
+        || event instanceof LinkEvent.Changed changed && changed.link() == MasterView.Link.SYNC) {
+      reportStep(ProtocolEvent.Kind.RESYNC);
     }
   }
 
@@ -77,47 +96,23 @@ final class SimMasterLink
         .report(new ProtocolEvent(kind, copy.node(), socket.remote(), copy.shard()));
   }
 
-  private void report(LinkEvent event) {
-    copy.tell(toMessage.apply(event));
-  }
-
   @Override
   public void tell(MasterLink.Message message) {
-    copy.node().execute(() -> handle(message));
-  }
-
-  private void handle(MasterLink.Message message) {
-    switch (message) {
-      case MasterLink.Acknowledge ack -> {
-        if (input.isStreaming()) {
-          send(Replconf.acknowledgement(ack.appliedOffset(), ack.fsyncedOffset()));
-          reportStep(ProtocolEvent.Kind.REPLICA_ACK);
-        }
-      }
-      case MasterLink.Report(long applied, long fsynced, PersistenceReport report) -> {
-        if (input.isStreaming()) {
-          send(report.acknowledgement(applied, fsynced));
-        }
-      }
-      case MasterLink.Read read -> {
-        isReading = read.on();
-        drain();
-      }
-      case MasterLink.Recycle _ -> {}
-      case MasterLink.Stop _ -> {
-        isOver = true;
-        socket.close();
-      }
-      default -> throw new IllegalStateException("Unexpected message: " + message);
-    }
+    copy.node()
+        .execute(
+            () -> {
+              core.on(message);
+              if (message instanceof MasterLink.Acknowledge && hasStreamed) {
+                reportStep(ProtocolEvent.Kind.REPLICA_ACK);
+              }
+            });
   }
 
   private void drain() {
-    while (isReading && !isOver && !unread.isEmpty()) {
+    while (isReading && !core.isClosed() && !unread.isEmpty()) {
       byte[] bytes = unread.remove();
       socket.markRead(bytes.length);
-      heardMs = copy.monotonicMs();
-      input.onBytes(bytes, 0, bytes.length);
+      core.on(new MasterLink.Received(bytes, bytes.length));
     }
   }
 
@@ -125,8 +120,7 @@ final class SimMasterLink
 
   @Override
   public void onOpen() {
-    report(new LinkEvent.Changed(number, MasterView.Link.HANDSHAKE));
-    input.start();
+    core.on(MasterLink.Open.INSTANCE);
   }
 
   @Override
@@ -142,51 +136,30 @@ final class SimMasterLink
 
   @Override
   public void onEnd(SimSocket.End end) {
-    failed(end.name());
+    core.on(new MasterLink.Closed(end.name()));
   }
 
-  // ---- events of the parser
+  // ---- the core's connection
 
   @Override
   public void send(byte[] bytes) {
+
     socket.send(bytes);
   }
 
   @Override
-  public void onFullResync() {
-    report(new LinkEvent.Changed(number, MasterView.Link.SYNC));
-    reportStep(ProtocolEvent.Kind.RESYNC);
+  public void setReading(boolean isOn) {
+    isReading = isOn;
+    drain();
   }
 
   @Override
-  public void receiving(long totalBytes, SnapshotSize size, LinkEvent.Origin origin) {
-    report(new LinkEvent.Receiving(number, totalBytes, size, origin));
+  public boolean isReading() {
+    return isReading;
   }
 
   @Override
-  public void loaded(SnapshotIdentity identity, Keyspace data, LinkEvent.Origin origin) {
-    report(new LinkEvent.Loaded(number, identity, data, origin));
-    reportStep(ProtocolEvent.Kind.RESYNC);
-  }
-
-  @Override
-  public void onPartialResync(String replicationIdOrNull, LinkEvent.Origin origin) {
-    report(new LinkEvent.Continued(number, replicationIdOrNull, origin));
-    reportStep(ProtocolEvent.Kind.RESYNC);
-  }
-
-  @Override
-  public void stream(CommandBatch batch) {
-    SlowCommands.charge(copy.node(), batch);
-    report(new LinkEvent.Stream(number, batch));
-  }
-
-  @Override
-  public void failed(String reason) {
-    if (!isOver) {
-      isOver = true;
-      socket.close();
-      report(new LinkEvent.Lost(number, reason));
-    }
+  public void close() {
+    socket.close();
   }
 }

@@ -9,19 +9,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.unix.UnixChannel;
 import io.vedette.node.subsystem.replication.common.LinkEvent;
 import io.vedette.node.subsystem.replication.common.MasterTarget;
-import io.vedette.node.subsystem.replication.common.MasterView;
 import io.vedette.node.subsystem.replication.common.PersistenceReport;
-import io.vedette.node.subsystem.replication.common.SnapshotSize;
-import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;
-import io.vedette.store.keyspace.Keyspace;
-import io.vedette.store.snapshot.SnapshotIdentity;
 import io.vedette.transport.SocketNames;
 import io.vedette.transport.mux.Dialer;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -30,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The actor for a replica's connection to its master. It connects, parses the input with {@link
- * MasterInput}, passes the stream to the shard in batches, and sends acknowledgments. Its last
- * event is always {@link LinkEvent.Lost}; the shard decides whether to reconnect.
+ * The actor for a replica's connection to its master. It owns the socket and the timer; {@link
+ * MasterLinkCore} makes the decisions. Its last event is always {@link LinkEvent.Lost}; the shard
+ * decides whether to reconnect.
  *
  * <p>It runs on the shard's event loop, so events and acknowledged offsets stay in order.
  *
@@ -60,18 +54,21 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   /** Stops the actor. A link that has lost its connection also waits for this message. */
   public record Stop() implements Message {}
 
-  private enum EverySecond implements Message {
+  /** The timer that counts how long the master has been silent. */
+  public enum EverySecond implements Message {
     INSTANCE
   }
 
-  enum Open implements Message {
+  /** The connection is established. */
+  public enum Open implements Message {
     INSTANCE
   }
 
   /** Bytes from the master. The array is returned to the connection after it is handled. */
-  record Received(byte[] bytes, int length) implements Message {}
+  public record Received(byte[] bytes, int length) implements Message {}
 
-  record Closed(String reason) implements Message {}
+  /** The connection has failed or was closed. */
+  public record Closed(String reason) implements Message {}
 
   /**
    * How a copy opens its sockets.
@@ -95,27 +92,20 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
 
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final int CONNECT_TIMEOUT_MS = 1500;
-  private static final int MAX_POOLED_BATCHES = 16;
-  private static final int MAX_KEPT_BATCH_BYTES = 256 * 1024;
 
   private final Environment environment;
   private final MasterTarget target;
   private final MasterSocketAdapter socket;
-  private final MasterInput input;
-  private final ArrayDeque<CommandBatch> freeBatches = new ArrayDeque<>();
+  private final MasterLinkCore core;
   private Runnable closeConnection = () -> {};
-  private int silentSeconds;
-  private boolean over;
 
   private MasterLink(ActorContext<Message> context, Environment environment, MasterTarget target) {
     super(context);
     this.environment = environment;
     this.target = target;
     this.socket = new MasterSocketAdapter(context.getSelf());
-    MasterHandshake handshake =
-        new MasterHandshake(
-            target.settings(), target.psyncId(), target.psyncOffset(), target.takeOver());
-    this.input = new MasterInput(handshake, environment.targets, this::takeBatch, new Parts());
+    this.core =
+        new MasterLinkCore(target, new NettyConnection(), environment.shard, environment.targets);
   }
 
   /** Creates a link. Spawn it on the shard's dispatcher. */
@@ -145,7 +135,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   }
 
   private void startConnecting() {
-    tell(new LinkEvent.Changed(target.number(), MasterView.Link.CONNECTING));
+    core.start();
     Sockets sockets = environment.sockets;
     Optional<byte[]> muxLogin =
         sockets.prefersMux.getAsBoolean()
@@ -161,9 +151,7 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   @Override
   public Behavior<Message> onMessage(Message message) {
     if (message instanceof Stop) {
-      over = true;
-      input.abandon();
-      disconnect();
+      core.on(message);
       return Behaviors.stopped();
     }
     try {
@@ -177,46 +165,16 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
 
   private void failed(Throwable e) {
     LOG.error("The link to master {} failed", target.master(), e);
-    lost("unexpected failure: " + e);
+    core.fail("unexpected failure: " + e);
   }
 
   private void handle(Message message) {
-    switch (message) {
-      case Received received -> {
-        silentSeconds = 0;
-        if (!over) {
-          input.onBytes(received.bytes, 0, received.length);
-        }
-        socket.handled(received);
-      }
-      case Acknowledge ack -> {
-        if (input.isStreaming() && !over) {
-          send(Replconf.acknowledgement(ack.appliedOffset, ack.fsyncedOffset));
-        }
-      }
-      case Report report -> {
-        if (input.isStreaming() && !over) {
-          send(report.persistence.acknowledgement(report.appliedOffset, report.fsyncedOffset));
-        }
-      }
-      case Recycle used -> recycle(used.batch);
-      case Read read -> socket.read(read.on);
-      case EverySecond _ -> {
-        // Time during which reading is paused does not count toward the timeout.
-        silentSeconds = socket.isRead() ? silentSeconds + 1 : 0;
-        if (!over && silentSeconds * 1000L > target.timeoutMs()) {
-          lost("timeout: no data received for " + target.timeoutMs() + " ms");
-        }
-      }
-      case Open _ -> {
-        if (!over) {
-          tell(new LinkEvent.Connected(target.number(), session()));
-          tell(new LinkEvent.Changed(target.number(), MasterView.Link.HANDSHAKE));
-          input.start();
-        }
-      }
-      case Closed closed -> lost(closed.reason);
-      case Stop _ -> throw new IllegalStateException("handled above");
+    if (message instanceof Open && !core.isClosed()) {
+      environment.shard.accept(new LinkEvent.Connected(target.number(), session()));
+    }
+    core.on(message);
+    if (message instanceof Received received) {
+      socket.handled(received);
     }
   }
 
@@ -238,76 +196,27 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
     return socket.channel() instanceof UnixChannel unix ? unix.fd().intValue() : -1;
   }
 
-  private void lost(String reason) {
-    if (!over) {
-      over = true;
-      input.abandon();
-      disconnect();
-      tell(new LinkEvent.Lost(target.number(), reason));
-    }
-  }
-
-  private void disconnect() {
-    socket.detachListener();
-    closeConnection.run();
-  }
-
-  private void tell(LinkEvent event) {
-    environment.shard.accept(event);
-  }
-
-  private void send(byte[] bytes) {
-    Channel channel = socket.channel();
-    channel.writeAndFlush(channel.alloc().directBuffer(bytes.length).writeBytes(bytes));
-  }
-
-  private CommandBatch takeBatch() {
-    CommandBatch batch = freeBatches.pollLast();
-    return batch != null ? batch : new CommandBatch().enableLargeValues();
-  }
-
-  private void recycle(CommandBatch batch) {
-    batch.clear(MAX_KEPT_BATCH_BYTES);
-    if (freeBatches.size() < MAX_POOLED_BATCHES) {
-      freeBatches.addLast(batch);
-    }
-  }
-
-  /** Forwards what {@link MasterInput} parses to the shard. */
-  private final class Parts implements MasterInput.Listener {
+  private final class NettyConnection implements MasterLinkCore.Connection {
     @Override
     public void send(byte[] bytes) {
-      MasterLink.this.send(bytes);
+      Channel channel = socket.channel();
+      channel.writeAndFlush(channel.alloc().directBuffer(bytes.length).writeBytes(bytes));
     }
 
     @Override
-    public void onFullResync() {
-      tell(new LinkEvent.Changed(target.number(), MasterView.Link.SYNC));
+    public void setReading(boolean isOn) {
+      socket.read(isOn);
     }
 
     @Override
-    public void receiving(long totalBytes, SnapshotSize size, LinkEvent.Origin origin) {
-      tell(new LinkEvent.Receiving(target.number(), totalBytes, size, origin));
+    public boolean isReading() {
+      return socket.isRead();
     }
 
     @Override
-    public void loaded(SnapshotIdentity identity, Keyspace data, LinkEvent.Origin origin) {
-      tell(new LinkEvent.Loaded(target.number(), identity, data, origin));
-    }
-
-    @Override
-    public void onPartialResync(String replicationIdOrNull, LinkEvent.Origin origin) {
-      tell(new LinkEvent.Continued(target.number(), replicationIdOrNull, origin));
-    }
-
-    @Override
-    public void stream(CommandBatch batch) {
-      tell(new LinkEvent.Stream(target.number(), batch));
-    }
-
-    @Override
-    public void failed(String reason) {
-      lost(reason);
+    public void close() {
+      socket.detachListener();
+      closeConnection.run();
     }
   }
 }
