@@ -33,6 +33,7 @@ final class MutantsMain {
           "ClusterSimTest#guaranteesHoldUnderAimedFaults",
           "ClusterSimTest#guaranteesHoldUnderRandomFaults",
           "IncompleteAofSimTest#crashesLoseNoWriteWhileAVoterCreatesItsAof",
+          "MigratedWritesSimTest#aWriteRunsAtMostOnceIfItsSlotMovesBeforeAFailover",
           "HealingSimTest#theClusterHealsItselfAndKeepsItsReplicas",
           "RecoverySimTest#recoveryKeepsTheWritesThatStillExist",
           "PlacementSimTest#changingTheRulesLosesNoKey",

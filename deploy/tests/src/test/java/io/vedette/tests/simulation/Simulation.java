@@ -1,12 +1,9 @@
 package io.vedette.tests.simulation;
 
 import io.vedette.client.Reply;
-import io.vedette.control.message.TopologyUpdate;
-import io.vedette.protocol.topology.Retention;
-import io.vedette.protocol.topology.Shard;
-import io.vedette.protocol.topology.Voters;
 import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.invariant.AcknowledgedAppends;
+import io.vedette.tests.simulation.invariant.CacheElections;
 import io.vedette.tests.simulation.invariant.ClusterInvariants;
 import io.vedette.tests.simulation.invariant.HealthInvariants;
 import io.vedette.tests.simulation.server.SimCluster;
@@ -22,7 +19,6 @@ import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.workload.SimViolation;
 import io.vedette.tests.simulation.workload.SimWorkload;
 import io.vedette.tests.simulation.workload.TransferWorkload;
-import io.vedette.tests.simulation.world.ProtocolEvent;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import java.util.ArrayList;
@@ -81,7 +77,6 @@ final class Simulation {
   private final SimBackups backups;
   private final boolean takesBackups;
   private final Bystanders bystanders;
-  private boolean hasCacheGivenUp;
 
   private Simulation(long seed, Function<Scheduler, Scenario> draw) {
     scheduler = new Scheduler(seed);
@@ -128,35 +123,11 @@ final class Simulation {
         seed,
         simulation.scenario,
         simulation.faults.log().lines(),
-        history.violations().stream().filter(simulation::breaksGuarantee).toList(),
+        history.violations(),
         history.operations().size(),
         history.crossShardCommits(),
         simulation.scheduler.nowMs(),
         simulation.scheduler.fingerprint());
-  }
-
-  private boolean breaksGuarantee(SimViolation violation) {
-    return violation.kind() != SimViolation.Kind.TORN_TRANSACTION || !hasCacheGivenUp;
-  }
-
-  /**
-   * Notes that a cache has elected a master without half of its trusted voters. Only such an
-   * election resets the other voters' processes, and it may lose any write.
-   */
-  private void watchCaches(ProtocolEvent event) {
-    if (event.message() instanceof TopologyUpdate update) {
-      for (Shard shard : update.topology().shards()) {
-        hasCacheGivenUp |=
-            shard.retention() == Retention.CACHE
-                && !shard.slots().isEmpty()
-                && !scenario.isAppendOnly()
-                && shard.replicas().stream()
-                    .allMatch(
-                        it ->
-                            shard.voters().current().getOrDefault(it.node(), 0L)
-                                == Voters.NO_PROCESS);
-      }
-    }
   }
 
   private boolean isLinearizable() {
@@ -169,7 +140,11 @@ final class Simulation {
 
   private void start() {
     new ClusterInvariants(cluster, acknowledged).start();
-    cluster.network().observe(this::watchCaches);
+    if (!scenario.isAppendOnly()) {
+      CacheElections elections = new CacheElections(cluster);
+      elections.start();
+      history.allowTornTransactions(elections::mayHaveTorn);
+    }
     if (scheduler.random().nextInt(4) == 0) {
       faults.log().add("real handlers over bounded sockets");
       cluster.useRealHandlers();

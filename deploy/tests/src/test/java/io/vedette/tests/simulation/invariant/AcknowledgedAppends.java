@@ -55,9 +55,12 @@ public final class AcknowledgedAppends implements SimWorkload {
   private final BooleanSupplier isPromised;
   private final Map<String, Known> lists = new LinkedHashMap<>();
   private final List<DirectClient> readers = new ArrayList<>();
+  private final DataEpochs epochs = new DataEpochs();
+  private final DeletedKeys deleted = new DeletedKeys();
   private Topology topology = Topology.none();
   private int lastValue;
   private int largeWrites;
+  private int checkedHandovers;
   private boolean isStopped;
 
   /**
@@ -129,6 +132,10 @@ public final class AcknowledgedAppends implements SimWorkload {
           previous == null || previous.isLost()
               ? new SimRespConnection(clients, scheduler.pick(cluster.proxies()).address())
               : previous;
+      deleted.createAndDelete(
+          clients,
+          new SimRespConnection(clients, scheduler.pick(cluster.proxies()).address()),
+          key);
       send(
           connection,
           key,
@@ -217,11 +224,33 @@ public final class AcknowledgedAppends implements SimWorkload {
   void follow(Topology committed) {
     if (topology != committed) {
       topology = committed;
+      epochs.follow(committed);
       readers.forEach(DirectClient::readIfReplaced);
+      readers.forEach(DirectClient::readFromSuccessor);
+    }
+  }
+
+  void recordEpochs(SimNode node) {
+    node.loadedCopies().forEach(epochs::record);
+  }
+
+  /** Checks the state after a read that was sent when the key's master had just been promoted. */
+  private void checkInheritedWrites(String key, long promotionEpoch) {
+    Shard shard = shardOf(key);
+    if (isPromised.getAsBoolean() && epochs.promotionEpoch(shard.name()) == promotionEpoch) {
+      cluster.nodes().forEach(this::recordEpochs);
+      require(
+          epochs.hasMajorityReached(shard),
+          "%s answers a read of %s before a majority has confirmed the writes from before epoch %s",
+          shard.master(),
+          key,
+          promotionEpoch);
     }
   }
 
   void checkElectable(ShardCopies copies) {
+    boolean hasHandedOver = topology.handovers() != checkedHandovers;
+    checkedHandovers = topology.handovers();
     Map<String, List<CopyInspector>> electable = new HashMap<>();
     lists.forEach(
         (key, known) -> {
@@ -229,6 +258,9 @@ public final class AcknowledgedAppends implements SimWorkload {
 
             for (CopyInspector copy :
                 electable.computeIfAbsent(shardOf(key).name(), copies::electable)) {
+              if (hasHandedOver) {
+                deleted.check(copy, key);
+              }
               require(
                   copy.hasElement(key, known.length - 1)
                       && (known.lastIndex < 0
@@ -260,6 +292,7 @@ public final class AcknowledgedAppends implements SimWorkload {
     private Endpoint master;
     private SimRespConnection connection;
     private long servedAtMs;
+    private long knownPromotionEpoch;
 
     /** Only a write proves that the connection leads to a master. Replicas answer reads too. */
     private boolean hasWritten;
@@ -267,6 +300,7 @@ public final class AcknowledgedAppends implements SimWorkload {
     DirectClient(String key, boolean isWriter) {
       this.key = key;
       this.isWriter = isWriter;
+      knownPromotionEpoch = epochs.promotionEpoch(shardOf(key).name());
 
       connect();
     }
@@ -299,6 +333,27 @@ public final class AcknowledgedAppends implements SimWorkload {
                     former,
                     key,
                     topology.version()));
+      }
+    }
+
+    /** Makes a read wait in a proxy, so that it is among the first commands of a new master. */
+    void readFromSuccessor() {
+      String shard = shardOf(key).name();
+      long epoch = epochs.promotionEpoch(shard);
+      if (!isStopped && epoch != knownPromotionEpoch) {
+        knownPromotionEpoch = epoch;
+        SimRespConnection proxy =
+            new SimRespConnection(clients, scheduler.pick(cluster.proxies()).address());
+        send(
+            proxy,
+            key,
+            false,
+            isServed -> {
+              proxy.close();
+              if (isServed && shardOf(key).name().equals(shard)) {
+                checkInheritedWrites(key, epoch);
+              }
+            });
       }
     }
 

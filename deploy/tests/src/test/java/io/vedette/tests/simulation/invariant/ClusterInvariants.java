@@ -4,19 +4,23 @@ import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
-import io.vedette.node.subsystem.transaction.message.PeerMessage;
+import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.protocol.topology.Voters;
 import io.vedette.tests.simulation.SimulationAborted;
 import io.vedette.tests.simulation.server.CopyInspector;
 import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.server.SimSentinel;
 import io.vedette.tests.simulation.workload.SimViolation;
 import io.vedette.tests.simulation.world.ProtocolEvent;
 import io.vedette.tests.simulation.world.Scheduler;
+import io.vedette.tests.simulation.world.SentPeerMessage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Checks the safety invariants of a cluster at each protocol event, and every few milliseconds. A
@@ -89,8 +93,11 @@ public final class ClusterInvariants {
     if (event.message() != null && event.sender() instanceof SimSentinel sentinel) {
       consensus.onSent(sentinel, event.receiver(), event.message());
     }
+    if (event.kind() == ProtocolEvent.Kind.REPLICA_ACK) {
+      appends.recordEpochs((SimNode) event.sender());
+    }
     switch (event.message()) {
-      case PeerMessage message -> transactions.onSent(event, message, this::copies);
+      case SentPeerMessage sent -> transactions.onSent(event, sent, this::copies);
       case Fence fence when !fence.handover() ->
           failoverFences.put(List.of(fence.shard(), event.receiver().host()), fence.epoch());
       case FenceAck ack
@@ -175,11 +182,26 @@ public final class ClusterInvariants {
           "%s serves slots that topology %s gives to another master",
           copy,
           copies.topology().version());
+      if (!served.isEmpty()) {
+        checkVoters(copy, copies.topology().shard(copy.shard()).orElseThrow());
+      }
     }
     failoverAnswers.values().forEach(ack -> checkMasterHasStopped(ack, copies));
     handovers.values().forEach(ack -> checkSuccessor(ack, copies));
     appends.follow(copies.topology());
     appends.checkElectable(copies);
+  }
+
+  /** An election finds every confirmed write only if the master counts the same voters. */
+  private static void checkVoters(CopyInspector master, Shard committed) {
+    Voters counted = master.knownShard().orElseThrow().voters();
+    Set<String> electing = committed.voters().nodes();
+    require(
+        counted.nodes().equals(electing) || counted.next().equals(electing),
+        "%s confirms writes with %s, but an election would count %s",
+        master,
+        counted,
+        electing);
   }
 
   /** A handover loses no write under any policy. */

@@ -1,12 +1,14 @@
 package io.vedette.tests.simulation.invariant;
 
 import io.vedette.control.message.ReplicationProgress;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.tests.simulation.server.CopyInspector;
 import io.vedette.tests.simulation.server.SimCluster;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -22,6 +24,10 @@ record ShardCopies(Topology topology, List<CopyInspector> all) {
 
   Stream<CopyInspector> of(String shard) {
     return all.stream().filter(copy -> copy.shard().equals(shard));
+  }
+
+  Optional<CopyInspector> at(Endpoint port) {
+    return all.stream().filter(copy -> copy.port().equals(port)).findAny();
   }
 
   boolean isAppointed(CopyInspector copy) {

@@ -3,9 +3,12 @@ package io.vedette.tests.simulation.server;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.node.subsystem.control.CopyRoleController;
 import io.vedette.node.subsystem.control.CopyRoleControllerAccess;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.transaction.CommitRecord;
 import io.vedette.store.type.list.ListValue;
 import io.vedette.tests.simulation.disk.SimDisk;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +46,15 @@ public final class CopyInspector {
     return copy.shard();
   }
 
+  public Endpoint port() {
+    return copy.port();
+  }
+
+  /** The shard in the last topology that the copy has applied. */
+  public Optional<Shard> knownShard() {
+    return CopyRoleControllerAccess.shard(role());
+  }
+
   public CopyRoleController role() {
     return copy.parts().control().control();
   }
@@ -50,7 +62,7 @@ public final class CopyInspector {
   /** The slots for which the copy would accept a write now. */
   public SlotSet servedSlots() {
     return mayAcknowledge() && !role().isHandingOver()
-        ? CopyRoleControllerAccess.shard(role()).map(Shard::slots).orElse(SlotSet.NONE)
+        ? knownShard().map(Shard::slots).orElse(SlotSet.NONE)
         : SlotSet.NONE;
   }
 
@@ -73,6 +85,18 @@ public final class CopyInspector {
 
   public boolean hasCommitRecord(String transaction) {
     return data.commitRecords().get(transaction) != null;
+  }
+
+  /** Returns whether the copy has a commit record with operations for the participant. */
+  public boolean isCommitting(String transaction, String participant) {
+    return data.commitRecords().get(transaction) instanceof CommitRecord.Current record
+        && record.operations().containsKey(participant);
+  }
+
+  public boolean hasKey(int database, String key) {
+    byte[] name = key.getBytes(StandardCharsets.US_ASCII);
+    return data.existing(database) instanceof Database keys
+        && keys.peek(name, 0, name.length) != null;
   }
 
   public boolean hasElement(String key, int index) {

@@ -182,6 +182,10 @@ final class SimCopy implements ShardClock, CopyHost {
     return node;
   }
 
+  Endpoint port() {
+    return port;
+  }
+
   String shard() {
     return shard;
   }

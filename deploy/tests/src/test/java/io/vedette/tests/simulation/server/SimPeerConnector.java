@@ -7,6 +7,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.tests.simulation.world.ProtocolEvent;
+import io.vedette.tests.simulation.world.SentPeerMessage;
 import io.vedette.tests.simulation.world.SimSocket;
 import java.io.ByteArrayOutputStream;
 
@@ -26,6 +27,7 @@ final class SimPeerConnector implements PeerConnector {
   }
 
   private final class PeerConnection implements Connection, SimSocket.Handler {
+    private final Endpoint to;
     private final Listener listener;
     private final SimSocket socket;
     private final CommandReader reader = new CommandReader();
@@ -34,6 +36,7 @@ final class SimPeerConnector implements PeerConnector {
     private boolean hasSentMessages;
 
     PeerConnection(Endpoint to, Listener listener) {
+      this.to = to;
       this.listener = listener;
       this.socket = copy.node().network().connect(copy.node(), to, this);
     }
@@ -67,13 +70,10 @@ final class SimPeerConnector implements PeerConnector {
         chunks.reset();
         while (messages.nextArray()) {
           PeerMessage message = PeerMessage.decode(messages);
-          // A vote that has waited for the handshake may have outlived the lease that it needed.
-          Object checked =
-              hasSentMessages || !(message instanceof PeerMessage.Voted) ? message : null;
+          SentPeerMessage sent = new SentPeerMessage(message, to, !hasSentMessages);
           ProtocolEvent.Kind.of(message)
               .map(
-                  kind ->
-                      new ProtocolEvent(kind, copy.node(), socket.remote(), copy.shard(), checked))
+                  kind -> new ProtocolEvent(kind, copy.node(), socket.remote(), copy.shard(), sent))
               .ifPresent(copy.node().network()::report);
         }
         hasSentMessages = true;

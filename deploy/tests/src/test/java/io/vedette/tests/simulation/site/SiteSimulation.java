@@ -44,6 +44,9 @@ final class SiteSimulation {
   private static final int REQUEST_INTERVAL_MS = 300;
   private static final int ROLE_CHANGES = 2;
 
+  /** Longer than the sentinels' lease. */
+  private static final int WITHOUT_SENTINELS_MS = 2_000;
+
   /** Each of these gives the workload's keys other slots. */
   private static final List<KeyPlacement> PLACEMENTS =
       Stream.of("", "list", "list*", "list0:,list1:,list2:,list3:")
@@ -133,6 +136,20 @@ final class SiteSimulation {
     workload.stop();
     await("the clients to finish", workload::isIdle);
     checkConvergence();
+    checkPrimaryNeedsSentinels();
+  }
+
+  /** Only its sentinels would tell a primary that the standby was promoted. */
+  private void checkPrimaryNeedsSentinels() {
+    await(
+        "the primary to accept writes",
+        () -> call(primary, "DEL", "probe") instanceof Reply.Number);
+    primary.log("loses its sentinels");
+    primary.cluster().sentinels().forEach(SimProcess::powerOff);
+    scheduler.runFor(WITHOUT_SENTINELS_MS);
+    assertThat(call(primary, "DEL", "probe"))
+        .as("a write without sentinels")
+        .isNotInstanceOf(Reply.Number.class);
   }
 
   private void followUnderFaults() {

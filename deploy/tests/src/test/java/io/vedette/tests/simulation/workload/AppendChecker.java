@@ -4,11 +4,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /** Checks a list-append history for atomicity, durability and strict serializability. */
 final class AppendChecker {
   private final List<ListTransaction> transactions;
   private final Map<String, List<String>> lists;
+  private final Predicate<ListTransaction> mayBeTorn;
   private final BiConsumer<SimViolation.Kind, String> violations;
   private final Map<String, SimOperation> writers = new HashMap<>();
   private final Map<String, Integer> positions = new HashMap<>();
@@ -18,9 +20,11 @@ final class AppendChecker {
   AppendChecker(
       List<ListTransaction> transactions,
       Map<String, List<String>> lists,
+      Predicate<ListTransaction> mayBeTorn,
       BiConsumer<SimViolation.Kind, String> violations) {
     this.transactions = transactions;
     this.lists = lists;
+    this.mayBeTorn = mayBeTorn;
     this.violations = violations;
   }
 
@@ -56,7 +60,7 @@ final class AppendChecker {
     List<String> missing =
         transaction.appends().values().stream().filter(v -> !positions.containsKey(v)).toList();
     boolean hasEffect = missing.size() < transaction.appends().size();
-    if (hasEffect && !missing.isEmpty()) {
+    if (hasEffect && !missing.isEmpty() && !mayBeTorn.test(transaction)) {
       report(SimViolation.Kind.TORN_TRANSACTION, operation + " lacks only " + missing);
     } else if (hasEffect && operation.outcome() == SimOutcome.REJECTED) {
       report(SimViolation.Kind.REJECTED_WRITE_APPLIED, operation.toString());

@@ -25,7 +25,7 @@ class AppendCheckerTest {
 
   private List<SimViolation.Kind> check(List<String> a, List<String> b, boolean isLossless) {
     List<SimViolation.Kind> found = new ArrayList<>();
-    new AppendChecker(history, Map.of("a", a, "b", b), (kind, _) -> found.add(kind))
+    new AppendChecker(history, Map.of("a", a, "b", b), _ -> false, (kind, _) -> found.add(kind))
         .check(isLossless);
     return found;
   }

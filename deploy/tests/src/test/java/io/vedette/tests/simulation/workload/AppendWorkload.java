@@ -3,9 +3,11 @@ package io.vedette.tests.simulation.workload;
 import io.vedette.client.Reply;
 import io.vedette.tests.simulation.world.Scheduler;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Appends unique values to lists and reads the lists, by single commands, MULTI, WATCH and scripts.
@@ -67,6 +69,10 @@ public final class AppendWorkload implements SimWorkload {
   private final boolean listsKeys;
   private final List<String> keys;
   private final List<ListTransaction> transactions = new ArrayList<>();
+
+  /** All keys of each operation. A shard that it only reads may be its coordinator. */
+  private final Map<SimOperation, List<String>> usedKeys = new IdentityHashMap<>();
+
   private int lastValue;
 
   /** With {@code listsKeys}, some scripts call KEYS and therefore lock every key of every shard. */
@@ -179,6 +185,9 @@ public final class AppendWorkload implements SimWorkload {
               }
               done.run();
             });
+    usedKeys.put(
+        operation,
+        Stream.concat(steps.stream().map(Step::key), watchedReads.keySet().stream()).toList());
     transactions.add(new ListTransaction(operation, appends, lengths, reads));
     return operation;
   }
@@ -207,7 +216,12 @@ public final class AppendWorkload implements SimWorkload {
   public void check(Map<String, List<String>> lists, boolean isLossless) {
     Map<String, List<String>> own = new LinkedHashMap<>();
     keys.forEach(key -> own.put(key, lists.get(key)));
-    new AppendChecker(transactions, own, history::report).check(isLossless);
+    new AppendChecker(transactions, own, this::mayBeTorn, history::report).check(isLossless);
+  }
+
+  private boolean mayBeTorn(ListTransaction transaction) {
+    return history.mayBeTorn(
+        usedKeys.get(transaction.operation()), transaction.operation().startUs());
   }
 
   @Override
@@ -222,7 +236,7 @@ public final class AppendWorkload implements SimWorkload {
               .count();
       if (present > 0) {
         latestStartUs = Math.max(latestStartUs, operation.startUs());
-        if (present < transaction.appends().size()) {
+        if (present < transaction.appends().size() && !mayBeTorn(transaction)) {
           history.report(SimViolation.Kind.TORN_TRANSACTION, "a backup has part of " + operation);
         }
       } else if (!transaction.appends().isEmpty() && operation.outcome() == SimOutcome.EXECUTED) {

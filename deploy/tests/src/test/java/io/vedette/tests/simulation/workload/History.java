@@ -3,11 +3,13 @@ package io.vedette.tests.simulation.workload;
 import io.vedette.client.Reply;
 import io.vedette.tests.simulation.world.Scheduler;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -22,6 +24,7 @@ public final class History {
   private final Map<SimViolation.Kind, SimViolation> violations = new LinkedHashMap<>();
   private final List<Indeterminate> indeterminate = new ArrayList<>();
   private int crossShardCommits;
+  private BiPredicate<Collection<String>, Long> mayBeTorn = (_, _) -> false;
 
   public History(Scheduler scheduler, Function<String, String> shardOfKey) {
     this.scheduler = scheduler;
@@ -81,6 +84,15 @@ public final class History {
 
   public List<Indeterminate> indeterminate() {
     return indeterminate;
+  }
+
+  /** Exempts transactions from atomicity, by their keys and their start in microseconds. */
+  public void allowTornTransactions(BiPredicate<Collection<String>, Long> isAllowed) {
+    mayBeTorn = isAllowed;
+  }
+
+  boolean mayBeTorn(Collection<String> keys, long startUs) {
+    return mayBeTorn.test(keys, startUs);
   }
 
   /** Records a violation. Only the first of each kind is kept, because one fault causes many. */

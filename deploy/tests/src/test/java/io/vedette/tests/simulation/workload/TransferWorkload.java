@@ -18,6 +18,7 @@ public final class TransferWorkload implements SimWorkload {
   private final List<String> items;
   private final BiFunction<String, String, List<List<String>>> transfer;
   private final List<SimOperation> snapshots = new ArrayList<>();
+  private long firstTransferUs = Long.MAX_VALUE;
 
   private TransferWorkload(
       Scheduler scheduler,
@@ -80,6 +81,7 @@ public final class TransferWorkload implements SimWorkload {
           history.send(
               connection, SimRespConnection.transaction(reads), List.of(), _ -> done.run()));
     } else {
+      firstTransferUs = Math.min(firstTransferUs, scheduler.nowUs());
       List<String> pair = scheduler.pick(keys, 2);
       history.send(connection, transfer.apply(pair.get(0), pair.get(1)), pair, _ -> done.run());
     }
@@ -89,8 +91,7 @@ public final class TransferWorkload implements SimWorkload {
   public void check(Map<String, List<String>> lists, boolean isLossless) {
     List<List<String>> content = keys.stream().map(lists::get).toList();
     if (!hasEachItemOnce(content)) {
-      history.report(
-          SimViolation.Kind.TORN_TRANSACTION, keys + " hold " + content + " instead of " + items);
+      reportTorn(keys + " hold " + content + " instead of " + items);
       return;
     }
     for (SimOperation snapshot : snapshots) {
@@ -108,7 +109,14 @@ public final class TransferWorkload implements SimWorkload {
   public void checkBackup(Map<String, List<String>> lists, boolean isLossless) {
     List<List<String>> content = keys.stream().map(lists::get).toList();
     if (!hasEachItemOnce(content)) {
-      history.report(SimViolation.Kind.TORN_TRANSACTION, "a backup has " + keys + " = " + content);
+      reportTorn("a backup has " + keys + " = " + content);
+    }
+  }
+
+  /** The content does not show which transfer was torn, so any of them may be the cause. */
+  private void reportTorn(String detail) {
+    if (!history.mayBeTorn(keys, firstTransferUs)) {
+      history.report(SimViolation.Kind.TORN_TRANSACTION, detail);
     }
   }
 
