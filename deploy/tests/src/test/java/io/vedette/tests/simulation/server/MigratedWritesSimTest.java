@@ -48,7 +48,9 @@ class MigratedWritesSimTest {
     SimNode master = cluster.node(source.master());
     SimProxy proxy = cluster.proxies().getFirst();
     SimRespConnection writer = new SimRespConnection(host, proxy.address());
-    writer.call(List.of(List.of("RPUSH", "a", "0")), TIMEOUT_MS).orElseThrow();
+    writer
+        .call(KEYS.stream().map(key -> List.of("RPUSH", key, "0")).toList(), TIMEOUT_MS)
+        .orElseThrow();
     scheduler.runFor(Members.JOIN_TIMEOUT_MS);
 
     network.block(master, cluster.node(source.replicas().getFirst().node()));

@@ -1,5 +1,7 @@
 package io.vedette.tests.simulation.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.log.ReplicationHistory;
@@ -25,17 +27,23 @@ final class SimMasterLink
     implements ChildActorsAdapter.Child<MasterLink.Message>,
         SimSocket.Handler,
         MasterLinkCore.Connection {
+  private static final long TICK_MS = 1_000;
+
   private final SimCopy copy;
+  private final long timeoutMs;
   private final Function<LinkEvent, SubsystemMessage> toMessage;
   private final MasterLinkCore core;
   private final SimSocket socket;
   private final Deque<byte[]> unread = new ArrayDeque<>();
   private boolean isReading = true;
   private boolean hasStreamed;
+  private long heardMs;
 
   SimMasterLink(
       SimCopy copy, MasterTarget target, Function<LinkEvent, SubsystemMessage> toMessage) {
     this.copy = copy;
+    this.timeoutMs = target.timeoutMs();
+    this.heardMs = copy.monotonicMs();
     this.toMessage = toMessage;
     this.core =
         new MasterLinkCore(
@@ -65,15 +73,22 @@ final class SimMasterLink
   }
 
   private void startTimer() {
-    copy.node()
-        .schedule(
-            1_000_000,
-            () -> {
-              core.on(MasterLink.EverySecond.INSTANCE);
-              if (!core.isClosed()) {
-                startTimer();
-              }
-            });
+    copy.node().schedule(TICK_MS * 1000, this::onTick);
+  }
+
+  private void onTick() {
+    if (core.isClosed()) {
+      return;
+    }
+    core.on(MasterLink.EverySecond.INSTANCE);
+    if (core.isClosed()) {
+      // The first tick that counts may directly follow the last input.
+      assertThat(copy.monotonicMs() - heardMs)
+          .as("the silence after which %s drops its master", copy)
+          .isGreaterThanOrEqualTo(timeoutMs - TICK_MS);
+    } else {
+      startTimer();
+    }
   }
 
   private void report(LinkEvent event) {
@@ -112,6 +127,7 @@ final class SimMasterLink
     while (isReading && !core.isClosed() && !unread.isEmpty()) {
       byte[] bytes = unread.remove();
       socket.markRead(bytes.length);
+      heardMs = copy.monotonicMs();
       core.on(new MasterLink.Received(bytes, bytes.length));
     }
   }
