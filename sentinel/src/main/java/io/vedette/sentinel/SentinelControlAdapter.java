@@ -211,7 +211,9 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
         .thenAcceptAsync(answer, loop)
         .exceptionally(
             failure -> {
-              LoggerFactory.getLogger("Sentinel").warn("Cannot answer a request", failure);
+              if (CoordinatedShutdown.get(system).getShutdownReason().isEmpty()) {
+                LoggerFactory.getLogger("Sentinel").warn("Cannot answer a request", failure);
+              }
               return null;
             });
   }

@@ -24,6 +24,18 @@ public record Problem(ProblemCode code, String subject, String cause, String rem
     return problems.stream().map(Problem::sentence).toList();
   }
 
+  /**
+   * Returns the kind of problem that has caused this one; its own if none in the {@link #ordered}
+   * list has.
+   */
+  public ProblemCode rootCause(List<Problem> all) {
+    return all.stream()
+        .filter(it -> it.code.causes(code))
+        .findFirst()
+        .map(it -> it.rootCause(all))
+        .orElse(code);
+  }
+
   public Severity severity() {
     return code.severity();
   }

@@ -26,7 +26,7 @@ public enum ProblemCode {
   CERTIFICATE_EXPIRED(Severity.CRITICAL, CertificateRenewal.REMEDY),
   PROCESS_DOWN(
       Severity.WARNING,
-      "start or resume the process, or repair its network; if it is gone for good, run 'vedette leave NAME'"),
+      "start or resume the process, or repair its network; if it is gone for good, remove it with 'vedette leave'"),
   PROCESS_STUCK(Severity.WARNING, "read the log of the process, and restart it"),
   PROCESS_REFUSED(Severity.WARNING, "correct the release, name or directory of the process"),
   NO_QUORUM(Severity.CRITICAL, "start the stopped sentinels, or repair their network"),
@@ -102,6 +102,17 @@ public enum ProblemCode {
 
   public Severity severity() {
     return severity;
+  }
+
+  /** Returns whether a problem of the other kind, at the same time, is normally a consequence. */
+  boolean causes(ProblemCode other) {
+    return switch (other) {
+      case NO_QUORUM -> this == PROCESS_DOWN;
+      case NO_FAILOVER, NO_MASTER, WRITES_REFUSED, BACKUP_FAILING, ZONE_AT_RISK ->
+          this == NO_QUORUM;
+      case COMMANDS_FAILING -> severity == Severity.CRITICAL && compareTo(other) < 0;
+      default -> false;
+    };
   }
 
   String usualRemedy() {

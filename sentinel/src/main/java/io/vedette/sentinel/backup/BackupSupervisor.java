@@ -48,6 +48,7 @@ public final class BackupSupervisor {
   private static final Logger LOG = LoggerFactory.getLogger("Backup");
   private static final long ROUND_NS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long HALT_TIMEOUT_MS = 10_000;
+  private static final long VIEWS_TIMEOUT_MS = 60_000;
   private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
 
   /**
@@ -302,7 +303,8 @@ public final class BackupSupervisor {
       own = new Report(State.INELIGIBLE, BackupStatus.OFF);
       return;
     }
-    SentinelViews state = views.get().get();
+    // The sentinel does not complete a query that has failed.
+    SentinelViews state = views.get().orTimeout(VIEWS_TIMEOUT_MS, TimeUnit.MILLISECONDS).get();
     List<Endpoint> others =
         state.group().voters().stream()
             .map(SentinelGroup.Member::control)

@@ -39,6 +39,7 @@ public final class ClusterStatsJson {
     json.put("placementRules", views.topology().placement().rules());
     json.put("moves", views.moves().stream().map(stats::move).toList());
     json.put("problems", problems.stream().map(Problem::fields).toList());
+    json.put("rootCauses", problems.stream().map(it -> it.rootCause(problems).text()).toList());
     json.put("troubles", Problem.sentences(problems));
     return json;
   }

@@ -13,6 +13,7 @@ import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteStatus;
+import io.vedette.runtime.service.ProcessTitle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +122,7 @@ public final class ClusterDiagnosis {
 
   private void checkProcess(ProcessView process) {
     String name = process.name();
-    String title = process.role().actorName() + " " + name;
+    String title = ProcessTitle.of(process.role().actorName(), name);
     if (!process.alive()) {
       add(
           ProblemCode.PROCESS_DOWN,

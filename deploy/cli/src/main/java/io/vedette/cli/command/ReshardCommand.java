@@ -173,7 +173,9 @@ final class ReshardCommand implements Callable<Integer> {
       return;
     }
     var advice = new PlacementAdvice(calls.get(), shards, newPlacement.orElse(layout.placement()));
-    advice.forecast().forEach(System.out::println);
+    if (isDryRun || !calls.get().isEmpty()) {
+      advice.forecast().forEach(System.out::println);
+    }
     if (isDryRun && calls.get().size() < MIN_RELIABLE_SAMPLES) {
       System.out.println("the sample is small; repeat the dry run while the application is busy");
     }

@@ -28,11 +28,13 @@ import io.vedette.runtime.config.ConfigTokenizer;
 import io.vedette.runtime.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -266,26 +268,36 @@ final class StatusReport {
       return list(problems, "")
           + (isCritical ? "\nready, but with critical problems (see above)\n" : "\nready\n");
     }
+    Set<ProblemCode> urgent =
+        problems.stream()
+            .filter(
+                it ->
+                    it.severity() == Severity.CRITICAL
+                        || it.code() == ProblemCode.PROCESS_REFUSED
+                        || missing.contains(it.sentence()))
+            .map(it -> it.rootCause(problems))
+            .collect(Collectors.toSet());
     Map<Boolean, List<Problem>> byUrgency =
         problems.stream()
-            .collect(
-                Collectors.partitioningBy(
-                    it ->
-                        it.severity() == Severity.CRITICAL
-                            || it.code() == ProblemCode.PROCESS_REFUSED
-                            || missing.contains(it.sentence())));
+            .collect(Collectors.partitioningBy(it -> urgent.contains(it.rootCause(problems))));
     return list(byUrgency.get(false), "") + "\nnot ready:" + list(byUrgency.get(true), "  ");
   }
 
-  /** Prints a remedy once, after the last of the problems that share it. */
-  private static String list(List<Problem> problems, String indent) {
+  /**
+   * Prints consequences below their cause, and a remedy once, after the last of the problems that
+   * share it.
+   */
+  private static String list(List<Problem> unsorted, String indent) {
+    List<Problem> problems =
+        unsorted.stream().sorted(Comparator.comparing(it -> it.rootCause(unsorted))).toList();
     StringBuilder out = new StringBuilder(problems.isEmpty() ? "" : "\n");
     for (int i = 0; i < problems.size(); i++) {
       Problem problem = problems.get(i);
-      out.append(indent + problem.severity().text() + ": " + problem.cause());
+      String margin = problem.rootCause(unsorted) == problem.code() ? indent : indent + "    ";
+      out.append(margin + problem.severity().text() + ": " + problem.cause());
       out.append(" [" + problem.code().text() + "]\n");
       if (i + 1 == problems.size() || !problems.get(i + 1).remedy().equals(problem.remedy())) {
-        out.append(indent + "  -> " + problem.remedy() + "\n");
+        out.append(margin + "  -> " + problem.remedy() + "\n");
       }
     }
     return out.toString();

@@ -11,8 +11,12 @@ import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.CopyRebalanceClient;
+import io.vedette.runtime.file.FileErrors;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +27,7 @@ import java.util.stream.Stream;
 public final class HostStart {
   private static final Path SERVICES = Path.of("/etc/vedette");
   private static final Path SYSTEMD = Path.of("/run/systemd/system");
+  private static final String ROOT = "root";
   private static final Duration START = Duration.ofMinutes(2);
   private static final int POLL_MS = 500;
 
@@ -63,9 +68,43 @@ public final class HostStart {
     for (String role : host.roles()) {
       Path log = directory.resolve(role + ".log");
       ProcessId id =
-          Launcher.ofCheckout().start(log, List.of(role, "--config", host.file(role).toString()));
+          launcherFor(host.file(role), log)
+              .start(log, List.of(role, "--config", host.file(role).toString()));
       started.add(new Started(role, id, log));
       progress.accept("started the " + role + " (pid " + id.pid() + "); log: " + log);
+    }
+  }
+
+  /**
+   * Returns a launcher that runs as the owner of the data, so that root creates no files that the
+   * service cannot write later.
+   */
+  private static Launcher launcherFor(Path configuration, Path log) {
+    Launcher launcher = Launcher.ofCheckout();
+    Path data =
+        Path.of(MemberConfiguration.read(configuration).directives().getOrDefault("dir", "."))
+            .toAbsolutePath();
+    while (Files.notExists(data)) {
+      data = data.getParent();
+    }
+    try {
+      UserPrincipal owner = Files.getOwner(data);
+      if (!System.getProperty("user.name").equals(ROOT)
+          || owner.getName().equals(ROOT)
+          || !owner.equals(Files.getOwner(configuration))) {
+        return launcher;
+      }
+      Files.setOwner(
+          Files.write(log, new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND),
+          owner);
+      return launcher.behind(
+          "setpriv",
+          "--clear-groups",
+          "--reuid=" + owner.getName(),
+          "--regid=" + Files.getAttribute(configuration, "unix:gid"));
+    } catch (IOException e) {
+      throw new ClusterException(
+          "cannot start as the owner of " + data + ": " + FileErrors.reason(e), e);
     }
   }
 

@@ -44,6 +44,26 @@ class StatusTest {
   }
 
   @Test
+  void consequencesFollowTheirCause() {
+    List<Problem> problems =
+        List.of(
+            ProblemCode.PROCESS_DOWN.of("s1", "down", "a"),
+                ProblemCode.NO_QUORUM.of("cluster", "no quorum", "b"),
+            ProblemCode.DISK_SLOW.of("n1", "slow", "c"),
+                ProblemCode.BACKUP_FAILING.of("cluster", "no backups", "d"));
+    assertThat(
+            StatusReport.verdict(problems, List.of("down; a"))
+                .lines()
+                .filter(it -> it.contains(":")))
+        .containsExactly(
+            "warning: slow [disk-slow]",
+            "not ready:",
+            "  warning: down [process-down]",
+            "      critical: no quorum [no-quorum]",
+            "      warning: no backups [backup-failing]");
+  }
+
+  @Test
   void aSilentHostIsAskedOnce() throws IOException {
     try (ScriptedProcess sentinel = new ScriptedProcess();
         ScriptedProcess replica = new ScriptedProcess();

@@ -133,7 +133,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
     topology = published;
     wire.setDatabaseId(published.databaseId());
     config.sentinels().follow(published);
-    LOG.info("Received topology {} with {} shards", published.version(), published.shards().size());
+    LOG.info("Received topology {} (shards: {})", published.version(), published.shards().size());
     announce();
   }
 

@@ -19,6 +19,7 @@ import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryLedger;
+import io.vedette.runtime.service.ProcessTitle;
 import io.vedette.store.keyspace.LazyFree;
 import io.vedette.store.keyspace.eviction.EvictionPolicy;
 import io.vedette.store.keyspace.table.AccessClock;
@@ -93,7 +94,7 @@ public final class MemorySubsystem implements Subsystem {
     String name = config.matching(List.of("name")).getOrDefault("name", "");
     MaxMemoryCheck check =
         new MaxMemoryCheck(
-            name.isEmpty() ? "this server" : "node " + name,
+            name.isEmpty() ? "this server" : ProcessTitle.of("node", name),
             new HeapCapacity(Runtime.getRuntime().maxMemory()),
             ceilingOrigin,
             () ->

@@ -206,7 +206,7 @@ final class PeerConnection {
       LOG.warn("{} has not responded for {} ms; reconnecting until it does", peer, silentMs);
     } else if (isSilenceLogged && silentMs == 0) {
       isSilenceLogged = false;
-      LOG.info("{} is responding again, or is no longer being contacted", peer);
+      LOG.info(state.isUnanswered() ? "No longer contacting {}" : "{} is responding again", peer);
     }
   }
 

@@ -233,6 +233,10 @@ final class PeerState {
     return unansweredSinceMs != NEVER && isSending ? nowMs - unansweredSinceMs : 0;
   }
 
+  boolean isUnanswered() {
+    return unansweredSinceMs != NEVER;
+  }
+
   boolean isIdle(long nowMs) {
     return nowMs - Math.max(lastSentMs, lastReceivedMs) >= IDLE_TIMEOUT_MS;
   }

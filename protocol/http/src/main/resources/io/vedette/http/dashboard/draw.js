@@ -55,6 +55,8 @@ export function span(ms) {
   return ms < 60000 ? (ms / 1000).toFixed(ms < 10000 ? 2 : 1) + '\u00a0s' : Math.round(ms / 60000) + '\u00a0min';
 }
 
+const clockTime = ms => new Date(ms).toLocaleTimeString([], {hour: '2-digit', minute: '2-digit'});
+
 /** The next round number above. */
 function ceiling(value) {
   const power = 10 ** Math.floor(Math.log10(value));
@@ -67,10 +69,10 @@ function ceiling(value) {
  * @param series each with a name and points, the latest last and null for a gap
  * @param everyMs between two points
  * @param format of a value
- * @param axis its spanMs, and marks with agoMs, a text and, for an outage, durationMs
+ * @param axis its end nowMs, its spanMs, and marks with agoMs, a text and, for an outage, durationMs
  * @param summarize computes the legend's value from the visible points
  */
-export function chart(series, everyMs, format, {spanMs, marks}, summarize = points => points.at(-1) ?? points.at(-2)) {
+export function chart(series, everyMs, format, {nowMs, spanMs, marks}, summarize = points => points.at(-1) ?? points.at(-2)) {
   const width = 300;
   const height = 80;
   const lines = series.map(({name, points}, i) =>
@@ -104,7 +106,7 @@ export function chart(series, everyMs, format, {spanMs, marks}, summarize = poin
       draw('svg', {viewBox: `0 0 ${width} ${height}`, preserveAspectRatio: 'none', role: 'img', 'aria-label': label.join('; ')},
         grid, drawn, events),
       make('span', {class: 'most', 'aria-hidden': 'true'}, format(most)),
-      make('figcaption', {}, make('span', {}, span(spanMs) + ' ago'), make('span', {}, 'now'))),
+      make('figcaption', {}, [1, 0.5, 0].map(part => make('span', {}, clockTime(nowMs - part * spanMs))))),
   ];
 }
 

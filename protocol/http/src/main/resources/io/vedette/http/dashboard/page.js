@@ -31,11 +31,19 @@ function remember(news) {
   past.interval = interval;
 }
 
+/** Returns the time since the first sample, in whole minutes from 2 to 60. */
+function spanWithData(service) {
+  const first = service?.clients.findIndex(count => count !== null) ?? -1;
+  const ageMs = first < 0 ? 0 : (service.clients.length - first) * service.everyMs;
+  return service ? Math.min(60, Math.max(2, Math.ceil(ageMs / 60000))) * 60000 : 3600000;
+}
+
 /** A sentinel of release 0.8 sends no marks and no service history, and such a node no disk space. */
 function charts(news) {
   remember(news);
   const axis = {
-    spanMs: Number(at('span').value),
+    nowMs: news.nowMs,
+    spanMs: Number(at('span').value) || spanWithData(news.service),
     marks: (news.marks ?? news.failovers).map(({atMs, durationMs, text, title}) =>
       ({agoMs: news.nowMs - atMs, durationMs, text: new Date(atMs).toLocaleTimeString() + ' ' + (text ?? title)}))};
   const plot = (id, source, names, format, summarize) => show(at(id), source
@@ -191,19 +199,24 @@ async function slow() {
   }
 }
 
-/** Shows problems with the same code and remedy together. A sentinel of release 0.7 sends only sentences. */
-function problems(news) {
-  const all = news.problems ?? news.troubles.map(cause => ({cause, severity: 'critical'}));
+/** Groups the items by a key, in the order of their first appearance. */
+function groupsOf(items, keyOf) {
   const groups = new Map();
-  for (const problem of all) {
-    const key = problem.code + ' ' + problem.remedy;
-    groups.set(key, [...groups.get(key) ?? [], problem]);
-  }
-  show(at('troubles'), [...groups.values()].map(group => {
-    const {code, severity, remedy} = group[0];
-    return make('li', {class: severity}, group.map(({cause}) => make('p', {}, cause)),
-      code && make('small', {}, make('code', {}, code), ' (' + severity + '): ' + remedy));
-  }));
+  for (const item of items) groups.set(keyOf(item), [...groups.get(keyOf(item)) ?? [], item]);
+  return [...groups.values()];
+}
+
+/** Shows one banner for each cause, with its consequences. A sentinel of release 0.7 sends only sentences. */
+function problems(news) {
+  const all = (news.problems ?? news.troubles.map(cause => ({cause, severity: 'critical'})))
+    .map((problem, i) => ({...problem, root: news.rootCauses?.[i] ?? problem.code}));
+  show(at('troubles'), groupsOf(all, ({root}) => root).map(related =>
+    make('li', {class: related.some(({severity}) => severity === 'critical') ? 'critical' : 'warning'},
+      groupsOf(related, ({code, remedy}) => code + ' ' + remedy).map(group => {
+        const {code, severity, remedy, root} = group[0];
+        return make('div', {class: code !== root && 'consequence'}, group.map(({cause}) => make('p', {}, cause)),
+          code && make('small', {}, make('code', {}, code), ' (' + severity + '): ' + remedy));
+      }))));
   if (!all.length) return state('Healthy', 'well');
   state(all.length + (all.length > 1 ? ' problems' : ' problem'), all.some(({severity}) => severity === 'critical') ? 'bad' : 'warn');
 }

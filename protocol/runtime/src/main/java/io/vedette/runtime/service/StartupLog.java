@@ -10,9 +10,8 @@ public final class StartupLog {
   public static void write(String role, String name) {
     LoggerFactory.getLogger("Vedette")
         .info(
-            "Starting {} {}: release {}, pid {}",
-            role,
-            name,
+            "Starting {}: release {}, pid {}",
+            ProcessTitle.of(role, name),
             Release.VERSION,
             ProcessHandle.current().pid());
   }

@@ -132,8 +132,8 @@ public record BackupStatus(
     parts.add(
         ageSeconds < 0 ? "no good backup known" : "last good backup " + span(ageSeconds) + " ago");
     if (isArchiving) {
-      parts.add(
-          archiveLagMs < 0 ? "nothing archived yet" : "archive lag " + span(archiveLagMs / 1000));
+      String withoutLag = sentinel.isEmpty() ? "archive lag unknown" : "nothing archived yet";
+      parts.add(archiveLagMs < 0 ? withoutLag : "archive lag " + span(archiveLagMs / 1000));
       parts.add(archiveGaps + (archiveGaps == 1 ? " gap" : " gaps"));
     }
     return String.join(", ", parts) + (retentionNotice.isEmpty() ? "" : "; " + retentionNotice);

@@ -110,7 +110,7 @@ class MaxMemoryIT {
           .isEqualTo(new Reply.Number(100_000_000));
     }
     assertThat(Servers.call(cluster.proxy(), "CONFIG", "SET", "maxmemory", "9000000gb").text())
-        .containsPattern("node node-\\d has memory for only");
+        .containsPattern("node-\\d has memory for only");
   }
 
   private static void awaitFilled(Address copy, Future<?> load) {
