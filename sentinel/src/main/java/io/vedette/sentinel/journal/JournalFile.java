@@ -1,5 +1,6 @@
 package io.vedette.sentinel.journal;
 
+import io.vedette.runtime.file.DurableFile;
 import io.vedette.runtime.file.FileKeys;
 import io.vedette.runtime.file.KeptFiles;
 import io.vedette.runtime.file.Preallocation;
@@ -281,6 +282,9 @@ public final class JournalFile implements Closeable {
       parts.add(RecordFormat.encode(JournalRecord.deletedTo(deletedTo)));
     }
     kept.forEach(event -> parts.add(RecordFormat.encode(event)));
+    if (!DurableFile.isPosix(path)) {
+      channel.close();
+    }
     try {
       directory.replace(path, parts.toArray(ByteBuffer[]::new));
     } finally {

@@ -35,7 +35,9 @@ public final class StartupCacheTraining {
   private static final int WARM_COMMANDS = 200;
   private static final String SCRIPT =
       "local n = redis.call('INCR', KEYS[1]) if n == 0 then return nil end return n + ";
-  private static final int TIMEOUT_MS = 5000;
+
+  /** The wait for one reply. A busy machine can delay a cold JVM for many seconds. */
+  private static final int TIMEOUT_MS = 120_000;
 
   private final Path directory;
   private final Launcher launcher;

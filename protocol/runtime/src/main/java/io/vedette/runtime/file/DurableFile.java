@@ -64,10 +64,21 @@ public final class DurableFile {
   }
 
   /**
+   * Returns false on Windows, which has no file modes, cannot open a directory, and cannot rename
+   * over an open file.
+   */
+  public static boolean isPosix(Path path) {
+    return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+  }
+
+  /**
    * Makes changes to directory entries durable. As in Redis, it does nothing if the file system
    * cannot sync directories; file contents are still durable.
    */
   public static void syncDirectory(Path directory) throws IOException {
+    if (!isPosix(directory)) {
+      return;
+    }
     try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
       names.force(true);
     } catch (IOException e) {

@@ -33,7 +33,8 @@ public final class SharedFile {
   /** Keeps the file's mode. A new file is accessible only to its owner. */
   public static void write(Path file, byte[] text) throws IOException {
     Path target = followLinks(file);
-    write(target, text, Files.exists(target) ? Files.getPosixFilePermissions(target) : OWNER_ONLY);
+    boolean hasMode = DurableFile.isPosix(target) && Files.exists(target);
+    write(target, text, hasMode ? Files.getPosixFilePermissions(target) : OWNER_ONLY);
   }
 
   /** Makes the file accessible only to its owner, whatever its mode was. */
@@ -55,6 +56,12 @@ public final class SharedFile {
 
   private static void write(Path target, byte[] text, Set<PosixFilePermission> mode)
       throws IOException {
+    if (!DurableFile.isPosix(target)) {
+      // The new file inherits the access rights of its directory.
+      DurableFile.replace(
+          target, target.resolveSibling(target.getFileName() + ".new"), ByteBuffer.wrap(text));
+      return;
+    }
     boolean canOverwrite = Files.isRegularFile(target) && Files.isWritable(target);
     if (canOverwrite && !Files.isWritable(target.getParent())
         || !tryReplace(target, text, mode, canOverwrite)) {

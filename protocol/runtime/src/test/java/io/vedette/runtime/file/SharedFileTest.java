@@ -7,10 +7,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -113,5 +116,16 @@ class SharedFileTest {
     Files.createFile(taken.resolve("inside"));
     assertThatThrownBy(() -> write(taken, "secret")).isInstanceOf(IOException.class);
     assertThat(files()).isEqualTo(1);
+  }
+
+  @Test
+  void aFileSystemWithoutModesIsSupported(@TempDir Path parent) throws IOException {
+    try (FileSystem zip =
+        FileSystems.newFileSystem(parent.resolve("a.zip"), Map.of("create", "true"))) {
+      Path file = zip.getPath("/users.acl");
+      SharedFile.writeSecret(file, new byte[] {1});
+      SharedFile.write(file, new byte[] {2});
+      assertThat(Files.readAllBytes(file)).containsExactly(2);
+    }
   }
 }
