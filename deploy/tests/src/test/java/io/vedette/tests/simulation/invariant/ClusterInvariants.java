@@ -95,6 +95,10 @@ public final class ClusterInvariants {
     }
     if (event.kind() == ProtocolEvent.Kind.REPLICA_ACK) {
       appends.recordEpochs((SimNode) event.sender());
+      // The master can be gone by the time its reply reaches the client.
+      if (event.receiver() instanceof SimNode master) {
+        appends.recordEpochs(master);
+      }
     }
     switch (event.message()) {
       case SentPeerMessage sent -> transactions.onSent(event, sent, this::copies);
