@@ -6,6 +6,7 @@ import io.vedette.control.ConfiguredDefaultUser;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.LwwStore;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.SettingOverrides;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -18,6 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Determines the database's user {@code default}, whose password and permissions protect a
@@ -35,6 +38,7 @@ import java.util.stream.Collectors;
  * proxy, so it treats the user as disabled until then.
  */
 final class DatabaseDefaultUser {
+  private static final Logger LOG = LoggerFactory.getLogger("Sentinel");
   private static final User UNKNOWN = parse("off nopass");
 
   private static final int RETRY_MS = 200;
@@ -48,6 +52,7 @@ final class DatabaseDefaultUser {
 
   private final List<Consumer<User>> listeners = new ArrayList<>();
   private Optional<User> changed = Optional.empty();
+  private boolean isPasswordOverridden;
 
   /**
    * @param authPass one char per byte; empty if it is not set
@@ -163,6 +168,28 @@ final class DatabaseDefaultUser {
   private void notifyListeners() {
     User user = current();
     listeners.forEach(listener -> listener.accept(user));
+    boolean wasOverridden = isPasswordOverridden;
+    isPasswordOverridden =
+        changed.isPresent()
+            && reports.values().stream()
+                .map(report -> parse(report.rules()))
+                .anyMatch(this::hasOtherPasswords);
+    if (isPasswordOverridden && !wasOverridden) {
+      LOG.warn(
+          "The requirepass in the files of a node or proxy is ignored: {}",
+          SettingOverrides.PASSWORD_ADVICE);
+    }
+  }
+
+  private boolean hasOtherPasswords(User configured) {
+    return !configured.passwords().isEmpty()
+        && !Set.copyOf(configured.passwords())
+            .equals(Set.copyOf(changed.orElseThrow().passwords()));
+  }
+
+  /** Whether a node or proxy has started with passwords other than those set at run time. */
+  synchronized boolean isPasswordOverridden() {
+    return isPasswordOverridden;
   }
 
   private User current() {

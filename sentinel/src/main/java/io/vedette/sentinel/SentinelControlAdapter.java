@@ -59,6 +59,7 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   private final BackupSupervisor backups;
   private final ProblemCollector problems;
   private final ChangeHistory history;
+  private final DatabaseDefaultUser defaultUser;
 
   /**
    * @param loop the event loop for connections to shard copies; must belong to the transport
@@ -73,7 +74,9 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
       String copiesPassword,
       BackupSupervisor backups,
       SentinelConfig config,
-      ChangeHistory history) {
+      ChangeHistory history,
+      DatabaseDefaultUser defaultUser) {
+    this.defaultUser = defaultUser;
     this.sentinel = sentinel;
     this.system = system;
     this.wire = wire;
@@ -169,6 +172,11 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   @Override
   public void removeSetting(String directive, String fallback) {
     wire.settings().remove(directive, fallback);
+  }
+
+  @Override
+  public boolean isPasswordOverridden() {
+    return defaultUser.isPasswordOverridden();
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.vedette.control.DataDirectory;
 import io.vedette.control.LoopDispatchers;
 import io.vedette.control.MembershipAdapter;
 import io.vedette.control.message.Announce;
+import io.vedette.control.message.Incident;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.wire.ControlDirectives;
@@ -35,6 +36,7 @@ import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.dashboard.FailoverHistory;
 import io.vedette.sentinel.dashboard.ServiceHistory;
 import io.vedette.sentinel.history.HistoryAdapter;
+import io.vedette.sentinel.history.HistoryEntry;
 import io.vedette.sentinel.journal.DirectorySetup;
 import io.vedette.sentinel.metrics.EventCount;
 import io.vedette.sentinel.view.StopCheck;
@@ -164,10 +166,19 @@ final class SentinelGuardian {
     String authPass = settings.get(SentinelSettings.AUTH_PASS);
     BackupSupervisor backups =
         new BackupSupervisor(config, wire, settings.backupDefaults(), authPass);
-    HistoryAdapter history = startHistory(system);
+    HistoryAdapter history = startHistory(system, backups);
     SentinelControlAdapter control =
         new SentinelControlAdapter(
-            sentinel, system, wire, loop, transport, authPass, backups, config, history.history());
+            sentinel,
+            system,
+            wire,
+            loop,
+            transport,
+            authPass,
+            backups,
+            config,
+            history.history(),
+            defaultUser.database());
     SentinelPort port =
         new SentinelPort(
             loop,
@@ -232,10 +243,18 @@ final class SentinelGuardian {
         recovery);
   }
 
-  private HistoryAdapter startHistory(ActorSystem<?> system) {
+  private HistoryAdapter startHistory(ActorSystem<?> system, BackupSupervisor backups) {
     DataDirectory directory = DirectorySetup.of(system);
     HistoryAdapter history = new HistoryAdapter(directory.path(), directory::restore);
     history.handlers().forEach(wire.queries()::answer);
+    wire.queries()
+        .answer(
+            Incident.SUBJECT,
+            text -> {
+              boolean hasArchive = backups.status().isArchiving();
+              history.record(List.of(HistoryEntry.ofIncident(Incident.decode(text), hasArchive)));
+              return CompletableFuture.completedFuture("");
+            });
     history.start(
         () ->
             sentinels.voters().stream()

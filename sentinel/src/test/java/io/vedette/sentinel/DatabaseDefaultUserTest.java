@@ -63,6 +63,19 @@ class DatabaseDefaultUserTest {
   }
 
   @Test
+  void aPasswordInTheFilesThatAChangedUserOverridesIsReported() {
+    DatabaseDefaultUser user = start("");
+    user.onReport(A, node("leaked"), BOTH);
+    user.onReport(B, node(""), BOTH);
+    user.onUsersChanged(Map.of(User.DEFAULT, node("leaked").rules() + " -flushall"));
+    assertThat(user.isPasswordOverridden()).isFalse();
+    user.onReport(A, node("fresh"), BOTH);
+    assertThat(user.isPasswordOverridden()).isTrue();
+    user.onUsersChanged(Map.of(User.DEFAULT, node("fresh").rules()));
+    assertThat(user.isPasswordOverridden()).isFalse();
+  }
+
+  @Test
   void aProxyTakesPrecedenceOverANode() {
     DatabaseDefaultUser user = start("");
     user.onReport(A, proxy("clients"), BOTH);

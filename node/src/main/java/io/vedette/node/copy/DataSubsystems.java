@@ -8,6 +8,7 @@ import io.vedette.node.subsystem.aof.AofSubsystem;
 import io.vedette.node.subsystem.aof.AppendOnlyFile;
 import io.vedette.node.subsystem.client.ClientSubsystem;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
+import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.debug.DebugSubsystem;
 import io.vedette.node.subsystem.diagnostics.DiagnosticsSubsystem;
 import io.vedette.node.subsystem.keyspace.KeyspaceSubsystem;
@@ -69,7 +70,11 @@ final class DataSubsystems {
     clients =
         new ClientSubsystem(
             copy, environment.port(), () -> path.get().pipeline.blocking().clients());
-    diagnostics = new DiagnosticsSubsystem(copy);
+    diagnostics =
+        new DiagnosticsSubsystem(
+            copy,
+            environment.membership().map(CopyMembership::shard).orElse(""),
+            environment.host()::onIncident);
     confirm = new ConfirmSubsystem(copy);
 
     replication =

@@ -4,12 +4,16 @@ import io.vedette.node.engine.Subsystem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lists a copy's subsystems in the order in which their hooks run. This is also the order of the
  * fields within a section of INFO.
  */
 final class HookOrder {
+  private static final Logger LOG = LoggerFactory.getLogger("Node");
+
   private HookOrder() {}
 
   static List<Subsystem> of(DataSubsystems data, RoleSubsystems role, CommandSubsystems path) {
@@ -39,6 +43,9 @@ final class HookOrder {
     Collections.addAll(all, path.state, path.pipeline, path.script, path.server);
     path.cluster.ifPresent(
         it -> Collections.addAll(all, it.exactlyOnce, it.scriptFailover, it.site, it.cuts));
+    data.environment
+        .membership()
+        .ifPresent(it -> all.add(new ServingLog(it.shard(), data.copy, LOG::warn)));
     return all;
   }
 }

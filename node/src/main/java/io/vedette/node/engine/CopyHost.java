@@ -1,5 +1,7 @@
 package io.vedette.node.engine;
 
+import io.vedette.control.message.Incident;
+
 /**
  * Lets a shard copy report to its process that it is serving, has retired or has failed.
  * Thread-safe.
@@ -19,4 +21,7 @@ public interface CopyHost {
 
   /** Reports an unexpected exception or an out-of-memory error. */
   void fail(Throwable cause);
+
+  /** Passes a stall or a flush on to the sentinels, if there are any. */
+  default void onIncident(Incident incident) {}
 }

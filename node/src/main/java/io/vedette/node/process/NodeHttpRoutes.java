@@ -1,5 +1,6 @@
 package io.vedette.node.process;
 
+import io.vedette.control.message.Incident;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.FailedSaves;
 import io.vedette.control.wire.PeerQueries;
@@ -66,6 +67,8 @@ public final class NodeHttpRoutes {
   private Optional<WebUsers> users = Optional.empty();
 
   private final DiskSpaceHistory disk = new DiskSpaceHistory();
+  private volatile Consumer<Incident> incidentSender = _ -> {};
+
   private volatile Topology topology = Topology.none();
   private volatile Function<List<CopyStatsSnapshot>, List<String>> readiness =
       CopyReadiness::ofServer;
@@ -145,6 +148,12 @@ public final class NodeHttpRoutes {
                 .thenApply(all -> NodeProblems.of(node.name(), all))
                 .thenApply(found -> failedSaves.encodeWith(node.name(), found)));
     sampleDiskSpace(() -> directory, MemberContext.current());
+    // One recipient is enough, because the sentinels exchange their histories.
+    incidentSender =
+        incident ->
+            sentinels
+                .voters()
+                .forEach(it -> peerQueries.ask(it, Incident.SUBJECT, incident.encode()));
     peerQueries.answer(
         DashboardQueries.NODE_USE, _ -> stats().thenApply(all -> NodeStatsJson.of(all, disk)));
     peerQueries.answer(
@@ -160,6 +169,11 @@ public final class NodeHttpRoutes {
     disk.add(directory.get().toFile().getUsableSpace());
     CompletableFuture.delayedExecutor(DiskSpaceHistory.SAMPLE_EVERY_MS, TimeUnit.MILLISECONDS)
         .execute(() -> sampleDiskSpace(directory, member));
+  }
+
+  /** Sends an incident to the sentinels, for the history and the dashboard. */
+  void report(Incident incident) {
+    incidentSender.accept(incident);
   }
 
   Optional<WebUsers> users() {

@@ -4,6 +4,7 @@ import io.vedette.auth.acl.UserReplication;
 import io.vedette.auth.acl.Users;
 import io.vedette.auth.login.AuthRateLimiter;
 import io.vedette.auth.login.Authenticator;
+import io.vedette.control.message.Incident;
 import io.vedette.node.copy.CopyAdapters;
 import io.vedette.node.copy.CopyAssembly;
 import io.vedette.node.copy.CopyEnvironment;
@@ -219,6 +220,11 @@ public final class ShardCopyLauncher {
     @Override
     public void onServing() {
       serves.run();
+    }
+
+    @Override
+    public void onIncident(Incident incident) {
+      host.web().report(incident);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.vedette.auth.login.AccessGuard;
 import io.vedette.auth.login.AuthRateLimiter;
 import io.vedette.auth.login.Authenticator;
 import io.vedette.auth.login.LoginDirectives;
+import io.vedette.control.message.Incident;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.engine.admission.ClientPause;
 import io.vedette.node.engine.admission.CutHolds;
@@ -128,6 +129,8 @@ public final class ShardRig {
   public final PubSub pubSub;
   public final CacheInvalidation tracking;
   public final KeyspaceEvents events;
+  public final List<Incident> incidents = new ArrayList<>();
+  public final DiagnosticsSubsystem diagnostics;
   public final CommandRecorder observation;
   public final DiagnosticsSettings observe;
   public final Replication replication;
@@ -192,7 +195,8 @@ public final class ShardRig {
     new KeyspaceSubsystem(copy);
     AccessGuard access = new AccessSubsystem(copy, port, accounts, () -> slotGuard).guard();
     ClientPause pause = new ClientSubsystem(copy, port, this::blockedClients).pause();
-    observation = new DiagnosticsSubsystem(copy).recorder();
+    diagnostics = new DiagnosticsSubsystem(copy, shard, incidents::add);
+    observation = diagnostics.recorder();
     observe = observation.settings();
     confirm = new ConfirmSubsystem(copy);
     ReplicationSubsystem replicationSubsystem =

@@ -16,6 +16,15 @@ public final class SettingOverrides {
   public static final Map<String, String> ALSO_REQUIRED =
       Map.of("config|unset", "config|set", "config|overrides", "config|get");
 
+  /**
+   * Listed, without its value, while the stored user {@code default} overrides the files' value.
+   */
+  public static final String PASSWORD = "requirepass";
+
+  public static final String PASSWORD_ADVICE =
+      "the user default was changed at run time, and keeps its passwords; to apply the files' password, send"
+          + " ACL SETUSER default resetpass >PASSWORD to a proxy, or else update the files before the next restart";
+
   private SettingOverrides() {}
 
   /** Returns the stored values of the proxies' directives, and of the others that match. */

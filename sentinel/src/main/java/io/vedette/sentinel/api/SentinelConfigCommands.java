@@ -122,10 +122,14 @@ final class SentinelConfigCommands {
     ViewReply.send(
         control,
         session,
-        (_, reply) ->
-            ViewReply.state(
-                SettingOverrides.list(control.storedSettings(), SentinelConfigCommands::isListed),
-                reply));
+        (_, reply) -> {
+          Map<String, String> overrides =
+              SettingOverrides.list(control.storedSettings(), SentinelConfigCommands::isListed);
+          if (control.isPasswordOverridden()) {
+            overrides.put(SettingOverrides.PASSWORD, "(not shown)");
+          }
+          ViewReply.state(overrides, reply);
+        });
   }
 
   private static boolean isListed(String stored) {

@@ -95,6 +95,9 @@ public interface SentinelControl {
   /** Returns all database-wide settings, including the internal ones. */
   Map<String, String> storedSettings();
 
+  /** Whether a change of the user {@code default} overrides a password in the files. */
+  boolean isPasswordOverridden();
+
   /** Returns the database-wide settings that a backup stores, by directive. */
   Map<String, String> databaseSettings();
 

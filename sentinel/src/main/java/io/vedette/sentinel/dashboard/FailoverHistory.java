@@ -4,6 +4,8 @@ import io.vedette.control.message.ClusterChange;
 import io.vedette.control.message.Outage;
 import io.vedette.sentinel.history.ChangeHistory;
 import io.vedette.sentinel.history.HistoryEntry;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,19 +36,29 @@ public record FailoverHistory(ChangeHistory history) {
 
   /** Returns the changes of all kinds as JSON objects, newest first. */
   public List<Map<String, Object>> events() {
-    return history.entries().reversed().stream()
-        .limit(MAX_ENTRIES)
-        .map(FailoverHistory::event)
-        .toList();
+    return newest(MAX_ENTRIES).stream().map(FailoverHistory::event).toList();
   }
 
   /** Returns the events for the charts' time axis as JSON objects, newest first. */
   public List<Map<String, Object>> marksSince(long unixMs) {
-    return history.entries().reversed().stream()
+    return newest(MAX_MARKS).stream()
         .filter(entry -> entry.outage().map(Outage::endMs).orElse(entry.atMs()) >= unixMs)
-        .limit(MAX_MARKS)
         .map(FailoverHistory::mark)
         .toList();
+  }
+
+  /** Stalls and flushes get at most a quarter each, so that they do not hide a failover. */
+  private List<HistoryEntry> newest(int maxEntries) {
+    Map<ClusterChange.Kind, Integer> counts = new EnumMap<>(ClusterChange.Kind.class);
+    List<HistoryEntry> shown = new ArrayList<>();
+    for (HistoryEntry entry : history.entries().reversed()) {
+      ClusterChange.Kind kind = entry.change().kind();
+      if (shown.size() < maxEntries
+          && (!kind.isIncident() || counts.merge(kind, 1, Integer::sum) <= maxEntries / 4)) {
+        shown.add(entry);
+      }
+    }
+    return shown;
   }
 
   private static Map<String, Object> mark(HistoryEntry entry) {

@@ -1,6 +1,7 @@
 package io.vedette.sentinel.history;
 
 import io.vedette.control.message.ClusterChange.Explanation;
+import io.vedette.control.message.ClusterChange.Kind;
 import io.vedette.control.message.Outage;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +22,12 @@ public final class ChangeHistory {
 
   /** An application that keeps hitting a limit must not displace the failovers. */
   static final int MAX_OUTAGES = 500;
+
+  /** The same for stalls, and separately for flushes. */
+  static final int MAX_INCIDENTS = 200;
+
+  /** The shards' reports of one flush are at most this far apart. */
+  private static final int MAX_FLUSH_GAP_MS = 5_000;
 
   /** Allows for the proxies' clocks, and for a client's retry delay. */
   private static final int MAX_OUTAGE_GAP_MS = 10_000;
@@ -65,10 +72,11 @@ public final class ChangeHistory {
     }
     byId.put(entry.id(), added);
     entries.add(added);
-    if (entry.outage().isPresent()) {
-      List<Stored> outages = entries.stream().filter(it -> it.entry.outage().isPresent()).toList();
-      if (outages.size() > MAX_OUTAGES) {
-        entries.remove(byId.remove(outages.getFirst().entry.id()));
+    Kind kind = entry.change().kind();
+    if (kind == Kind.OUTAGE || kind.isIncident()) {
+      List<Stored> alike = entries.stream().filter(it -> it.entry.change().kind() == kind).toList();
+      if (alike.size() > (kind.isIncident() ? MAX_INCIDENTS : MAX_OUTAGES)) {
+        entries.remove(byId.remove(alike.getFirst().entry.id()));
       }
     }
     if (entries.size() > MAX_ENTRIES) {
@@ -77,13 +85,22 @@ public final class ChangeHistory {
     return byId.containsKey(entry.id());
   }
 
-  /** Returns the entries, oldest first. The proxies' reports of one outage become one entry. */
+  /** Returns the entries, oldest first. The reports of one outage or flush become one entry. */
   public synchronized List<HistoryEntry> entries() {
     List<HistoryEntry> merged = new ArrayList<>();
     int lastOutage = -1;
+    Map<String, Integer> lastFlushes = new HashMap<>();
     for (Stored stored : entries) {
       HistoryEntry entry = stored.entry;
-      if (entry.outage().isPresent()
+      if (entry.change().kind() == Kind.FLUSH) {
+        Integer first = lastFlushes.get(entry.change().description());
+        if (first != null && entry.atMs() - merged.get(first).atMs() <= MAX_FLUSH_GAP_MS) {
+          merged.set(first, merged.get(first).as("database", Kind.FLUSH));
+        } else {
+          lastFlushes.put(entry.change().description(), merged.size());
+          merged.add(entry);
+        }
+      } else if (entry.outage().isPresent()
           && lastOutage >= 0
           && entry.atMs() - merged.get(lastOutage).outage().orElseThrow().endMs()
               <= MAX_OUTAGE_GAP_MS) {

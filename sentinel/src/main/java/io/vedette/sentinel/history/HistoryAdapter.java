@@ -87,7 +87,7 @@ public final class HistoryAdapter implements AutoCloseable {
         () -> {
           for (HistoryEntry entry : entries) {
             ClusterChange change = entry.change();
-            if (!history.add(entry) && entry.outage().isPresent()) {
+            if (!history.add(entry) && (entry.outage().isPresent() || change.kind().isIncident())) {
               continue;
             }
             LOG.info(

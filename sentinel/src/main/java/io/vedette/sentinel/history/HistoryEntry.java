@@ -2,11 +2,13 @@ package io.vedette.sentinel.history;
 
 import io.vedette.control.message.ClusterChange;
 import io.vedette.control.message.ClusterChange.Step;
+import io.vedette.control.message.Incident;
 import io.vedette.control.message.MalformedMessageException;
 import io.vedette.control.message.Outage;
 import io.vedette.control.message.WireReader;
 import io.vedette.control.message.WireWriter;
 import io.vedette.protocol.topology.TopologyVersion;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -19,7 +21,7 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
 /**
- * A committed change, or an outage.
+ * A committed change, an outage, or an {@link Incident}.
  *
  * @param atMs the Unix time at which the recording sentinel learned of the commit, or at which the
  *     outage began
@@ -29,6 +31,9 @@ import java.util.zip.CRC32C;
 public record HistoryEntry(
     long atMs, boolean isFromLeader, ClusterChange change, Optional<Outage> outage) {
   private static final int CHECKSUM_CHARS = 16;
+
+  /** The archive's times come from a sentinel's clock, and a flush's from a node's. */
+  private static final int UNDO_MARGIN_MS = 1_000;
 
   public HistoryEntry(long atMs, boolean isFromLeader, ClusterChange change) {
     this(atMs, isFromLeader, change, Optional.empty());
@@ -50,6 +55,36 @@ public record HistoryEntry(
             outage.symptom(),
             ClusterChange.Explanation.of(cause)),
         Optional.of(outage));
+  }
+
+  /**
+   * @param hasArchive whether a restore can undo a flush
+   */
+  public static HistoryEntry ofIncident(Incident incident, boolean hasArchive) {
+    ClusterChange.Kind kind = Incident.kindOf(incident.description());
+    String undo =
+        kind == ClusterChange.Kind.FLUSH && hasArchive
+            ? "; to undo it, run 'vedette restore' with --until "
+                + Instant.ofEpochMilli(incident.atMs() - UNDO_MARGIN_MS)
+            : "";
+    return new HistoryEntry(
+        incident.atMs(),
+        true,
+        new ClusterChange(
+            new TopologyVersion(0, incident.atMs()),
+            incident.shard(),
+            kind,
+            incident.description(),
+            ClusterChange.Explanation.of(incident.cause() + undo)));
+  }
+
+  /** Returns this entry with another subject and kind. */
+  HistoryEntry as(String subject, ClusterChange.Kind kind) {
+    return new HistoryEntry(
+        atMs,
+        isFromLeader,
+        new ClusterChange(
+            change.version(), subject, kind, change.description(), change.explanation()));
   }
 
   /** Combines this outage with one that did not start earlier. */
@@ -149,14 +184,22 @@ public record HistoryEntry(
       return line.startsWith(checksum(bytes))
           ? Optional.of(
               new HistoryEntry(
-                  in.readLong(),
-                  in.readBoolean(),
-                  ClusterChange.read(in),
-                  in.hasMore() ? Optional.of(Outage.read(in)) : Optional.empty()))
+                      in.readLong(),
+                      in.readBoolean(),
+                      ClusterChange.read(in),
+                      in.hasMore() ? Optional.of(Outage.read(in)) : Optional.empty())
+                  .withIncidentKind())
           : Optional.empty();
     } catch (IllegalArgumentException | MalformedMessageException e) {
       return Optional.empty();
     }
+  }
+
+  /** An incident is stored as an outage without its details; see {@link ClusterChange#write}. */
+  private HistoryEntry withIncidentKind() {
+    return change.kind() == ClusterChange.Kind.OUTAGE && outage.isEmpty()
+        ? as(change.subject(), Incident.kindOf(change.description()))
+        : this;
   }
 
   static String checksumOf(String line) {

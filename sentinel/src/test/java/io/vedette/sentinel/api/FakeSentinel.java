@@ -193,6 +193,11 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
+  public boolean isPasswordOverridden() {
+    return false;
+  }
+
+  @Override
   public Map<String, String> storedSettings() {
     return Map.of("hz", "20", "replicas", "1", SettingOverrides.PROXY_PREFIX + "maxclients", "10");
   }

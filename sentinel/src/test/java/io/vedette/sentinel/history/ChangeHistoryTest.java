@@ -6,10 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.vedette.control.message.ClusterChange;
 import io.vedette.control.message.ClusterChange.Explanation;
+import io.vedette.control.message.Incident;
 import io.vedette.control.message.Outage;
+import io.vedette.control.message.WireReader;
+import io.vedette.control.message.WireWriter;
 import io.vedette.control.wire.FailedSaves;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.runtime.file.DiskStep;
+import io.vedette.sentinel.dashboard.FailoverHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -61,6 +65,46 @@ class ChangeHistoryTest {
     assertThat(history.add(entry(5, true))).isTrue();
     assertThat(history.add(new HistoryEntry(3, false, change))).isFalse();
     assertThat(history.entries()).containsExactly(entry(5, true));
+  }
+
+  private static HistoryEntry incident(long atMs, String shard, String description) {
+    Incident sent = new Incident(atMs, shard, description, "sent by\n\tme");
+    return HistoryEntry.ofIncident(Incident.decode(sent.encode()), true);
+  }
+
+  @Test
+  void stallsDisplaceNoChangeAndNoFlush() throws IOException {
+    history.add(entry(1, true));
+    history.add(incident(2, "shard-0", "FLUSHALL"));
+    for (int i = 0; i < ChangeHistory.MAX_ENTRIES; i++) {
+      history.add(incident(10 + i, "shard-0", "busy for 1.0 s with FLUSHALL"));
+    }
+    new HistoryFile(dir.resolve("history"), history).update();
+    assertThat(reload()).isEqualTo(history.entries()).hasSize(2 + ChangeHistory.MAX_INCIDENTS);
+    assertThat(new FailoverHistory(history).events())
+        .extracting(it -> it.get("kind"))
+        .endsWith("stall", "flush", "voter");
+  }
+
+  @Test
+  void theShardsReportsOfAFlushBecomeOneEntryWithTheEarliestTime() {
+    history.add(incident(60_020, "shard-0", "FLUSHALL"));
+    history.add(incident(60_000, "shard-1", "FLUSHALL"));
+    history.add(incident(90_000, "shard-1", "FLUSHALL"));
+    assertThat(history.entries())
+        .extracting(it -> it.change().subject())
+        .containsExactly("database", "shard-1");
+    assertThat(history.entries().getFirst().summary())
+        .isEqualTo(
+            "sent by  me; to undo it, run 'vedette restore' with --until 1970-01-01T00:00:59Z");
+  }
+
+  @Test
+  void anIncidentIsStoredUnderAKindThatRelease09Knows() {
+    WireWriter out = new WireWriter();
+    ClusterChange.write(out, incident(1, "shard-0", "FLUSHALL").change());
+    assertThat(ClusterChange.read(new WireReader(out.toByteArray())).kind())
+        .isEqualTo(ClusterChange.Kind.OUTAGE);
   }
 
   @Test

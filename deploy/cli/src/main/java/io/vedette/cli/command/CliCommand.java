@@ -7,6 +7,7 @@ import io.vedette.client.ClientAccess;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.local.HostConfiguration;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.ClusterInventory;
@@ -148,7 +149,11 @@ final class CliCommand implements Callable<Integer> {
       throw new ClusterException(
           "no cluster is running in "
               + cluster.dir()
-              + "; start one with 'vedette up', or put -p PORT or --dir DIR before the command");
+              + "; "
+              + HostConfiguration.INSTALLED
+                  .advice()
+                  .orElse(
+                      "start one with 'vedette up', or put -p PORT or --dir DIR before the command"));
     }
     return cluster.inventory();
   }

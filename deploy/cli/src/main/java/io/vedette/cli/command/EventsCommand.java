@@ -4,6 +4,7 @@ import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.local.HostConfiguration;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.text.TextTable;
 import io.vedette.cluster.view.ClusterInventory;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "events",
     description =
-        "Show the outages and the changes of masters, voters, members and slots, with their causes.")
+        "Show the outages, stalls and flushes, and the changes of masters, voters, members and slots.")
 final class EventsCommand implements Runnable {
   private static final int TIMEOUT_MS = 2_000;
   private static final Pattern AGE = Pattern.compile("(\\d{1,9})([smhd])");
@@ -54,6 +55,7 @@ final class EventsCommand implements Runnable {
 
   @Override
   public void run() {
+    cluster.defaultTo(HostConfiguration.INSTALLED);
     ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
     long sinceMs = since == null ? Long.MIN_VALUE : parseSince(since, now);
     List<Map<String, Object>> events = merge(fetch(cluster.inventory()), sinceMs);

@@ -12,6 +12,7 @@ import io.vedette.cluster.local.ClusterOptions;
 import io.vedette.cluster.local.ClusterOptions.Setting;
 import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.DurabilityPreset;
+import io.vedette.cluster.local.HostConfiguration;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.local.PreviousCluster;
 import io.vedette.cluster.local.PreviousCluster.Shape;
@@ -300,6 +301,7 @@ public final class LocalClusterCommands {
 
     @Override
     public Integer call() {
+      cluster.defaultTo(HostConfiguration.INSTALLED);
       long deadlineNs = System.nanoTime() + Duration.ofSeconds(waitSeconds).toNanos();
       while (true) {
         try {
@@ -341,7 +343,9 @@ public final class LocalClusterCommands {
       int ended = force ? cluster.destroy() : cluster.down(System.out::println);
       System.out.println(
           ended == 0
-              ? "no cluster is running in " + cluster.dir()
+              ? "no cluster is running in "
+                  + cluster.dir()
+                  + HostConfiguration.INSTALLED.advice().map(it -> "; " + it).orElse("")
               : "stopped " + ended + " processes");
       return 0;
     }

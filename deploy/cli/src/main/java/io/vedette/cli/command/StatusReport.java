@@ -23,6 +23,7 @@ import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.health.Severity;
 import io.vedette.protocol.health.ZoneView;
+import io.vedette.protocol.topology.SettingOverrides;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.runtime.config.ConfigTokenizer;
 import io.vedette.runtime.json.Json;
@@ -232,7 +233,12 @@ final class StatusReport {
         .forEach(
             (name, value) ->
                 out.append("override   " + name + " " + ConfigTokenizer.quoteIfNeeded(value))
-                    .append("  (from CONFIG SET, in place of the files' value)\n"));
+                    .append(
+                        name.equals(SettingOverrides.PASSWORD)
+                            ? "  (the files' value is ignored: "
+                                + SettingOverrides.PASSWORD_ADVICE
+                                + ")\n"
+                            : "  (from CONFIG SET, in place of the files' value)\n"));
     view.notices()
         .firstExpiry()
         .ifPresent(text -> out.append("tls        ").append(text).append('\n'));

@@ -78,10 +78,14 @@ public final class LocalCluster {
             () ->
                 ClusterException.format(
                     ClusterProcesses.of(dir).isEmpty()
-                        ? "no cluster is running in %s; start one with: vedette up --dir %1$s"
+                        ? "no cluster is running in %s; %s"
                         : "the cluster in %s is running, but its cluster.state is missing; restart"
                             + " it by repeating the 'vedette up' command that created it",
-                    dir));
+                    dir,
+                    HostConfiguration.INSTALLED
+                        .advice()
+                        .filter(_ -> !Files.exists(dir))
+                        .orElse("start one with: vedette up --dir " + dir)));
   }
 
   /**

@@ -4,10 +4,12 @@ import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Timeout;
+import io.vedette.cluster.local.HostConfiguration;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.local.MemberConfiguration;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterSurvey;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +40,20 @@ public final class ClusterSelection {
   private Path configuration;
 
   @Mixin private ConnectionOptions connectionOptions;
+
+  /**
+   * Selects the host's cluster, unless another is named or a local one is running. Only for
+   * commands that change nothing, because the user may have meant a local cluster.
+   */
+  public void defaultTo(HostConfiguration host) {
+    if (!isNamed() && host.sentinelFile().isPresent() && directory.cluster().running().isEmpty()) {
+      configuration = host.sentinelFile().get();
+      ClusterException.require(
+          Files.isReadable(configuration),
+          "cannot read " + configuration + "; run this command with sudo");
+      System.err.println("using --config " + configuration);
+    }
+  }
 
   /** Returns the selected cluster's current inventory. Waits for stalled sentinels. */
   public ClusterInventory inventory() {

@@ -14,9 +14,11 @@ import io.vedette.control.message.Announce;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
+import io.vedette.control.message.ServiceReport;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.node.proxy.config.ProxyConfig;
+import io.vedette.node.proxy.service.OutageLog;
 import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.process.Watchdog;
@@ -56,6 +58,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
     ANNOUNCE
   }
 
+  private final OutageLog outageLog = new OutageLog(LOG::warn);
   private final ProxyConfig config;
   private final ProxyPort port;
   private final boolean acceptsRemoteClients;
@@ -174,6 +177,8 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
     if (!topology.isNone()) {
       updateWarnings();
     }
+    ServiceReport service = port.reportService();
+    outageLog.update(service.ongoing());
     Announce announce =
         new Announce(
                 config.control(),
@@ -192,7 +197,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
             .withNotices(
                 Notices.ofProcess(warnings)
                     .withUnreachableShards(port.unreachableShards())
-                    .withService(port.reportService())
+                    .withService(service)
                     .withTakingOver(!port.isListening()));
     wire.recipients(config.sentinels())
         .forEach(sentinel -> wire.send(Role.SENTINEL, sentinel, announce));

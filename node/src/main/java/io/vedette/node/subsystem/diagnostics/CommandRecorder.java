@@ -11,6 +11,7 @@ import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.stats.LatencyHistograms;
 import io.vedette.store.client.SlowLogRules;
+import io.vedette.store.client.SlowReport;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
@@ -48,6 +49,7 @@ public final class CommandRecorder implements CommandObserver {
   private final CommandTable table;
   private final boolean[] maybeSlow;
   private final RandomGenerator random;
+  private final IncidentRecorder incidents;
 
   /** Null while sampling is off. */
   private CommandSampler sampler;
@@ -61,11 +63,13 @@ public final class CommandRecorder implements CommandObserver {
   private int untilSample = Integer.MAX_VALUE;
 
   /** Creates a recorder. The settings are read on every use, so changes apply at once. */
-  public CommandRecorder(
+  CommandRecorder(
       DiagnosticsSettings settings,
       ServerContext server,
       CommandTable table,
-      RandomGenerator random) {
+      RandomGenerator random,
+      IncidentRecorder incidents) {
+    this.incidents = incidents;
     this.random = random;
     this.settings = settings;
     this.table = table;
@@ -155,6 +159,9 @@ public final class CommandRecorder implements CommandObserver {
         && !SlowLogRules.isInternal(spec, batch, command)
         && !isConnectionUpkeep(spec, by)) {
       slowLog.add(spec, by, batch, command, atMs, micros, settings, settings.slowLogEntries);
+    }
+    if (micros >= SlowReport.STALL_MICROS && !spec.isInternal()) {
+      incidents.onStall(spec, by, micros);
     }
     latency.add(spec.has(CommandFlag.FAST) ? "fast-command" : "command", atMs, tookNs);
   }

@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.diagnostics;
 
+import io.vedette.control.message.Incident;
 import io.vedette.node.engine.CopySettings;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
@@ -10,6 +11,7 @@ import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandCategory;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * Sets up SLOWLOG, LATENCY, HOTKEYS, MONITOR and keyspace notifications, and reports command
@@ -24,15 +26,25 @@ public final class DiagnosticsSubsystem implements Subsystem {
   private final CommandRecorder recorder;
   private final HotKeyCommands hotKeys;
   private final ProxySlowReports proxyReports;
+  private final IncidentRecorder incidents;
 
-  public DiagnosticsSubsystem(ShardCopyContext copy) {
+  /**
+   * @param shard empty for a standalone server
+   * @param listener receives the stalls and flushes
+   */
+  public DiagnosticsSubsystem(ShardCopyContext copy, String shard, Consumer<Incident> listener) {
+    this.incidents = new IncidentRecorder(copy, shard, listener);
+    copy.commands()
+        .afterExecution("flushall", incidents::onFlushed)
+        .afterExecution("flushdb", incidents::onFlushed);
     this.copy = copy;
     // Use a separate random generator: the copy's takes a process-wide lock, which the command path
     // must avoid.
     SplittableRandom samples = new SplittableRandom(copy.random().nextLong());
-    this.recorder = new CommandRecorder(own, copy.server(), copy.commands().table(), samples);
+    this.recorder =
+        new CommandRecorder(own, copy.server(), copy.commands().table(), samples, incidents);
     this.hotKeys = new HotKeyCommands(copy.clock(), samples, recorder);
-    this.proxyReports = new ProxySlowReports(copy, recorder);
+    this.proxyReports = new ProxySlowReports(copy, recorder, incidents);
     proxyReports.register();
     copy.commands().registerLazily(CommandCategory.ADMIN, recorder::register);
     copy.commands().registerLazily(CommandCategory.ADMIN, hotKeys::register);
@@ -101,6 +113,7 @@ public final class DiagnosticsSubsystem implements Subsystem {
   @Override
   public void tick() {
     hotKeys.tick();
+    incidents.tick();
   }
 
   @Override

@@ -25,9 +25,11 @@ final class ProxySlowReports {
   private final ShardCopyContext copy;
   private final DiagnosticsSettings settings;
   private final SlowLog log;
+  private final IncidentRecorder incidents;
   private final LatencyMonitor latency;
 
-  ProxySlowReports(ShardCopyContext copy, CommandRecorder recorder) {
+  ProxySlowReports(ShardCopyContext copy, CommandRecorder recorder, IncidentRecorder incidents) {
+    this.incidents = incidents;
     this.copy = copy;
     this.settings = recorder.settings();
     this.log = recorder.slowLog();
@@ -72,6 +74,7 @@ final class ProxySlowReports {
         last.complete(report, last.tookMicros(), null);
       }
     }
+    incidents.onReport(report, startMs, endMs, executedMicros);
     long waitedMicros = report.tookMicros() - executedMicros;
     WaitCause cause = mainCause(report, waitedMicros, startMs, endMs);
     if (last != null) {

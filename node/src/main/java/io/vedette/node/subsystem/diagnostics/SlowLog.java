@@ -23,13 +23,18 @@ public final class SlowLog {
   /** The time that a report may spend in the socket of a busy master and still find its entry. */
   private static final long MAX_TRANSIT_MS = 60_000;
 
+  /** One stall delays many commands, and a few of them show it as well as all. */
+  private static final int MAX_SIMILAR_WAITS = 3;
+
   /** A position in the log, which a proxy's report can complete once. */
   static final class Entry {
     private final long atMs;
+    private final boolean isWait;
     private SlowCommand command;
     private boolean awaitsReport;
 
-    private Entry(SlowCommand command, long atMs, boolean awaitsReport) {
+    private Entry(SlowCommand command, long atMs, boolean isWait, boolean awaitsReport) {
+      this.isWait = isWait;
       this.atMs = atMs;
       this.command = command;
       this.awaitsReport = awaitsReport;
@@ -58,6 +63,7 @@ public final class SlowLog {
   }
 
   private final ArrayDeque<Entry> latestFirst = new ArrayDeque<>();
+  private int waitCount;
   private long nextId;
   private long clearedAtMs;
 
@@ -80,12 +86,24 @@ public final class SlowLog {
         new Entry(
             new SlowCommand(nextId++, atMs / 1000, tookMicros, arguments, address, by.name(), null),
             atMs,
+            false,
             isProxied));
     shrink(maxEntries);
   }
 
-  /** Adds a command that was slow only because it waited. */
+  /** Adds a command that was slow only because it waited, unless others show the same wait. */
   void add(SlowReport report, long atMs, WaitCause waitedFor, int maxEntries) {
+    long startMs = atMs - report.tookMicros() / 1000;
+    long similar =
+        latestFirst.stream()
+            .limit(MAX_SEARCHED)
+            .filter(it -> it.isWait && it.atMs > startMs && it.command.waitedFor() == waitedFor)
+            .filter(it -> 2 * it.tookMicros() >= report.tookMicros())
+            .count();
+    if (similar >= MAX_SIMILAR_WAITS) {
+      return;
+    }
+    waitCount++;
     SlowCommand command =
         new SlowCommand(
             nextId++,
@@ -95,7 +113,7 @@ public final class SlowLog {
             report.clientAddress(),
             report.clientName(),
             waitedFor);
-    latestFirst.addFirst(new Entry(command, atMs, false));
+    latestFirst.addFirst(new Entry(command, atMs, true, false));
     shrink(maxEntries);
   }
 
@@ -116,10 +134,19 @@ public final class SlowLog {
                     : older);
   }
 
-  /** Drops the oldest entries beyond {@code maxEntries}. */
+  /**
+   * Drops the oldest entries beyond {@code maxEntries}. Waits displace only each other once they
+   * fill half of the log.
+   */
   void shrink(int maxEntries) {
     while (latestFirst.size() > maxEntries) {
-      latestFirst.removeLast();
+      Iterator<Entry> oldestFirst = latestFirst.descendingIterator();
+      Entry dropped = oldestFirst.next();
+      while (waitCount > maxEntries / 2 && !dropped.isWait) {
+        dropped = oldestFirst.next();
+      }
+      oldestFirst.remove();
+      waitCount -= dropped.isWait ? 1 : 0;
     }
   }
 
@@ -144,6 +171,7 @@ public final class SlowLog {
 
   void clear(long nowMs) {
     latestFirst.clear();
+    waitCount = 0;
     clearedAtMs = nowMs;
   }
 

@@ -14,6 +14,7 @@ import java.util.List;
  * @param lockMicros the part of the duration in which the proxy held the command for a lock
  * @param memoryMicros the part in which the proxy held it for lack of memory
  * @param defaultCause the cause of the time that neither the proxy nor the master has measured
+ * @param user the client's ACL user; empty below {@link #STALL_MICROS}, and from release 0.9
  * @param commands the {@linkplain SlowLogRules#excerpt excerpt} of the command, or those of a
  *     transaction's commands followed by EXEC
  */
@@ -24,13 +25,23 @@ public record SlowReport(
     WaitCause defaultCause,
     String clientAddress,
     String clientName,
+    String user,
     List<byte[][]> commands) {
+  /** An execution of this duration becomes an event. */
+  public static final long STALL_MICROS = 1_000_000;
+
+  /** The user travels as a first command of this name, which a master of release 0.9 ignores. */
+  private static final String USER = "VEDETTE-USER";
+
   private static final int AGE = 2;
   private static final int FIRST_COMMAND = 9;
 
   /** Encodes the report of a command that ended this long ago. */
   public void write(ReplyBuffer out, long ageMs) {
-    out.array(FIRST_COMMAND + commands.stream().mapToInt(command -> 1 + command.length).sum());
+    out.array(
+        FIRST_COMMAND
+            + (user.isEmpty() ? 0 : 3)
+            + commands.stream().mapToInt(command -> 1 + command.length).sum());
     out.bulk(ProxyCommands.VEDETTE);
     out.bulk(ProxyCommands.SLOW);
     out.bulk(Long.toString(ageMs));
@@ -40,6 +51,11 @@ public record SlowReport(
     out.bulk(defaultCause.name());
     out.bulk(clientAddress);
     out.bulk(clientName);
+    if (!user.isEmpty()) {
+      out.bulk("2");
+      out.bulk(USER);
+      out.bulk(user);
+    }
     for (byte[][] command : commands) {
       out.bulk(Integer.toString(command.length));
       for (byte[] argument : command) {
@@ -54,7 +70,9 @@ public record SlowReport(
 
   public static SlowReport read(Execution x) {
     List<byte[][]> commands = new ArrayList<>();
-    int at = FIRST_COMMAND;
+    boolean hasUser = x.argumentCount() > FIRST_COMMAND + 3 && x.is(FIRST_COMMAND + 1, USER);
+    String user = hasUser ? x.text(FIRST_COMMAND + 2) : "";
+    int at = hasUser ? FIRST_COMMAND + 3 : FIRST_COMMAND;
     while (at < x.argumentCount()) {
       long count = x.integer(at++);
       if (count < 1 || count > x.argumentCount() - at) {
@@ -72,6 +90,6 @@ public record SlowReport(
             .findAny()
             .orElse(WaitCause.MASTER);
     return new SlowReport(
-        x.integer(3), x.integer(4), x.integer(5), cause, x.text(7), x.text(8), commands);
+        x.integer(3), x.integer(4), x.integer(5), cause, x.text(7), x.text(8), user, commands);
   }
 }

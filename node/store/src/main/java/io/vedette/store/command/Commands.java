@@ -26,7 +26,7 @@ public final class Commands {
   private final CommandHandler[] handlers;
 
   /** The {@link #after} hooks of commands that have no handler yet. */
-  private final Map<CommandSpec, Runnable> pendingAfterHooks = new HashMap<>();
+  private final Map<CommandSpec, CommandHandler> pendingAfterHooks = new HashMap<>();
 
   /** The lazily registered groups that have not been needed yet. */
   private final List<Group> groups = new ArrayList<>();
@@ -86,7 +86,7 @@ public final class Commands {
     if (handlers[spec.id()] != null) {
       throw new IllegalArgumentException("registered twice: " + name);
     }
-    Runnable more = pendingAfterHooks.remove(spec);
+    CommandHandler more = pendingAfterHooks.remove(spec);
     handlers[spec.id()] = more == null ? handler : both(handler, more);
     return this;
   }
@@ -104,20 +104,25 @@ public final class Commands {
 
   /** Adds a hook that runs after each execution of a command. */
   public Commands after(String name, Runnable more) {
+    return afterExecution(name, _ -> more.run());
+  }
+
+  /** Like {@link #after}, for a hook that needs the execution. */
+  public Commands afterExecution(String name, CommandHandler more) {
     CommandSpec spec = table.find(name);
     CommandHandler first = handlers[spec.id()];
     if (first == null) {
-      pendingAfterHooks.put(spec, more);
+      pendingAfterHooks.merge(spec, more, Commands::both);
     } else {
       handlers[spec.id()] = both(first, more);
     }
     return this;
   }
 
-  private static CommandHandler both(CommandHandler first, Runnable more) {
+  private static CommandHandler both(CommandHandler first, CommandHandler more) {
     return x -> {
       first.execute(x);
-      more.run();
+      more.execute(x);
     };
   }
 

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * An outage, or a change of a master, the voters, the members or the slots, for an operator.
+ * An outage, an {@link Incident}, or a change of a master, the voters, the members or the slots,
+ * for an operator.
  *
  * @param version the topology in which the change was first proposed
  * @param subject a shard's name, {@code sentinels} or {@code database}
@@ -23,7 +24,13 @@ public record ClusterChange(
     VOTER,
     MEMBER,
     SLOTS,
-    OUTAGE;
+    OUTAGE,
+    STALL,
+    FLUSH;
+
+    public boolean isIncident() {
+      return this == STALL || this == FLUSH;
+    }
 
     public boolean changesMaster() {
       return this == FAILOVER || this == HANDOVER;
@@ -72,7 +79,8 @@ public record ClusterChange(
   public static void write(WireWriter out, ClusterChange change) {
     TopologyCodec.write(out, change.version);
     out.writeString(change.subject);
-    out.writeByte(change.kind.ordinal());
+    // Release 0.9 can store, pass on and show an incident only under a kind that it knows.
+    out.writeByte((change.kind.isIncident() ? Kind.OUTAGE : change.kind).ordinal());
     out.writeString(change.description);
     out.writeString(change.explanation.cause);
     out.writeString(change.explanation.writes);

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Checks that SIGTERM does not cause an outage, and that every outage fires a critical alert. */
+/**
+ * Checks that SIGTERM does not cause an outage, that every outage fires a critical alert, and that
+ * stalls are recorded.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OutageIT {
   private static final String GATE = "shutdown-majority-timeout 600";
@@ -59,6 +62,35 @@ class OutageIT {
   @BeforeEach
   void awaitReady() {
     restartStopped();
+  }
+
+  @Test
+  @Order(0)
+  void aStallAndAFlushReachTheHistory() throws IOException {
+    // The script's clock stands still until the master answers BUSY.
+    String stall =
+        "local start = redis.call('TIME')[2] while redis.call('TIME')[2] == start do end";
+    call("FLUSHALL");
+    cluster.configure("busy-reply-threshold", "1100");
+    call("EVAL", stall, "0", "secret");
+    try (RespClient sentinel =
+        RespClient.connect(
+            cluster.sentinels().getFirst(), 10_000, cluster.state().inventory().access())) {
+      await()
+          .atMost(WAIT_TIMEOUT)
+          .untilAsserted(
+              () ->
+                  assertThat(sentinel.call("SENTINEL", "EVENTS").items())
+                      .map(
+                          event ->
+                              event.fields().get("change").text()
+                                  + ": "
+                                  + event.fields().get("cause").text())
+                      .contains("FLUSHALL: sent through a proxy")
+                      .anyMatch(
+                          it -> it.matches("busy for .* with EVAL: sent by .* as user default; .*"))
+                      .noneMatch(it -> it.contains("secret")));
+    }
   }
 
   @Test

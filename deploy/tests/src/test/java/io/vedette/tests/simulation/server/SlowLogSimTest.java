@@ -8,6 +8,7 @@ import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -148,6 +149,16 @@ class SlowLogSimTest {
     assertThat(logged())
         .containsExactlyInAnyOrder(
             "shop: INCR a", "shop: INCR a", "shop: RENAME a b", "shop: EVAL return(1) 2 a b");
+  }
+
+  @Test
+  void manyCommandsThatWaitTogetherDoNotHideAnEarlierEntry() {
+    master("a").occupyEventLoop(DELAY_MS);
+    call(client, "INCR a");
+    scheduler.runFor(HEARTBEAT_MS);
+    master("a").occupyEventLoop(DELAY_MS);
+    call(client, Collections.nCopies(200, "GET a").toArray(String[]::new));
+    assertThat(logged()).hasSize(4).endsWith("shop: INCR a");
   }
 
   @Test

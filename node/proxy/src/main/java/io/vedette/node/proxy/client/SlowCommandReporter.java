@@ -48,11 +48,11 @@ final class SlowCommandReporter {
         && !(command.hasBlocked() && rules.thresholdMicros() == 0);
   }
 
-  /** Applies the rate limit, which never hides a command that is much slower than the others. */
+  /** Applies the rate limit, which hides neither a much slower command nor the cause of a stall. */
   private boolean isWithinLimit(long tookMicros) {
     return second != core.nowMs() / 1000
         || reportCount < MAX_REPORTS_PER_SECOND
-        || tookMicros > 2 * worstMicros;
+        || tookMicros > (tookMicros < SlowReport.STALL_MICROS ? 2 : 1) * worstMicros;
   }
 
   private void countReport(long tookMicros) {
@@ -88,6 +88,9 @@ final class SlowCommandReporter {
             cause,
             client.remoteAddress(),
             client.name(),
+            tookMicros < SlowReport.STALL_MICROS || client.account() == null
+                ? ""
+                : client.account().user().name(),
             commands);
     shardOf(command).ifPresent(shard -> shard.slowReports().add(report, core.nowMs()));
   }

@@ -4,6 +4,8 @@ import io.vedette.node.proxy.upstream.link.UpstreamSocket;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.client.SlowReport;
 import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
 
 /**
  * Keeps the reports of slow commands until the next batch or heartbeat goes to their shard's
@@ -20,9 +22,15 @@ public final class SlowReportOutbox {
 
   public void add(SlowReport report, long nowMs) {
     if (unsent.size() == MAX_REPORTS) {
-      unsent.remove();
+      // The command that has delayed the others ended first, and took longest.
+      unsent.remove(
+          Collections.min(unsent, Comparator.comparingLong(it -> it.report.tookMicros())));
     }
     unsent.add(new Unsent(report, nowMs));
+  }
+
+  boolean isEmpty() {
+    return unsent.isEmpty();
   }
 
   /** Writes and forgets the reports, and returns their number. */

@@ -223,7 +223,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   /** Sends a heartbeat if the connection is idle. Returns the milliseconds until the next call. */
   long probe() {
     readBypass.probeIfDelayed();
-    return isBypass() ? Long.MAX_VALUE : liveness.probe(state());
+    return isBypass() ? Long.MAX_VALUE : liveness.probe(state(), !shard.slowReports().isEmpty());
   }
 
   /** Returns whether commands are waiting, and the master has sent nothing for this long. */

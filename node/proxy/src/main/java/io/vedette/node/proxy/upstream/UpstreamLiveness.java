@@ -36,11 +36,13 @@ final class UpstreamLiveness {
   }
 
   /** Sends an {@link UpstreamHeartbeat} if one is due, and returns the heartbeat interval. */
-  long probe(UpstreamState state) {
+  long probe(UpstreamState state, boolean hasSlowReports) {
     long pauseMs = UpstreamHeartbeat.pauseMs(pipeline.unusedMs());
-    // The heartbeat starts the handshake after which tracked prefixes are registered again.
-    boolean resumesTracking = state == UpstreamState.REFUSED && pipeline.hasTrackedKeys();
-    if ((state.hasValidHandshake() || resumesTracking) && silentMs() >= pauseMs) {
+    // The heartbeat starts the handshake after which tracked prefixes are registered again, and
+    // the reports of a script that has made the master busy are sent.
+    boolean needsHandshake =
+        state == UpstreamState.REFUSED && (pipeline.hasTrackedKeys() || hasSlowReports);
+    if ((state.hasValidHandshake() || needsHandshake) && silentMs() >= pauseMs) {
       pingIfIdle();
     }
     return pauseMs;

@@ -6,7 +6,10 @@ import io.vedette.node.proxy.local.ProxyHarness;
 import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.client.SlowLogRules;
+import io.vedette.store.client.SlowReport;
+import io.vedette.store.client.WaitCause;
 import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -91,6 +94,18 @@ class SlowReportsTest {
     proxy.advance(5);
     master.reply("+1");
     assertThat(nextBatch()).startsWith("VEDETTE SLOW 0 5000 ");
+  }
+
+  @Test
+  void theReportOfAStallNamesTheUserAndOutlastsThoseOfShorterWaits() {
+    proxy.advance(1_000);
+    master.reply("+1");
+    byte[][] get = {ReplyBytes.ascii("GET")};
+    SlowReport wait = new SlowReport(9, 0, 0, WaitCause.MASTER, "", "", "", List.<byte[][]>of(get));
+    for (int i = 0; i < 200; i++) {
+      proxy.core.shard(0).slowReports().add(wait, proxy.core.nowMs());
+    }
+    assertThat(nextBatch()).contains(" 2 VEDETTE-USER default 2 GET a, ");
   }
 
   private String nextBatch() {

@@ -1,0 +1,31 @@
+package io.vedette.control.message;
+
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A stall or a flush that a node reports for the sentinels' history. It travels as a control query,
+ * which a sentinel of release 0.9 answers with an error. It holds no key or value.
+ *
+ * @param atMs the Unix time on the node's clock at which the command started
+ */
+public record Incident(long atMs, String shard, String description, String cause) {
+  public static final String SUBJECT = "incident";
+
+  /** Returns the kind of the incident with this description. */
+  public static ClusterChange.Kind kindOf(String description) {
+    return description.startsWith("FLUSH") ? ClusterChange.Kind.FLUSH : ClusterChange.Kind.STALL;
+  }
+
+  /** Replaces control characters, because clients choose some of the names. */
+  public String encode() {
+    return Stream.of(Long.toString(atMs), shard, description, cause)
+        .map(field -> field.replaceAll("\\p{Cc}", " "))
+        .collect(Collectors.joining("\t"));
+  }
+
+  public static Incident decode(String text) {
+    String[] fields = text.split("\t", -1);
+    return new Incident(Long.parseLong(fields[0]), fields[1], fields[2], fields[3]);
+  }
+}
