@@ -59,7 +59,7 @@ final class SimFileSystem extends FileSystem {
 
   @Override
   public Set<String> supportedFileAttributeViews() {
-    throw new UnsupportedOperationException();
+    return Set.of("basic", "posix");
   }
 
   @Override
