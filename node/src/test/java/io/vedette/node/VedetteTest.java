@@ -10,7 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -138,5 +141,23 @@ class VedetteTest {
         .map(Thread::getName)
         .filter(name -> name.matches("(vedette|loop|alarm|globalEvent).*"))
         .toList();
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
+  void aClosedServerKeepsNoFileOpen(@TempDir Path directory) throws IOException {
+    Vedette.with("appendonly", "yes").with("dir", directory.toString()).start().close();
+    try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+      assertThat(descriptors.map(VedetteTest::targetOf))
+          .noneMatch(it -> it.startsWith(directory.toString()));
+    }
+  }
+
+  private static String targetOf(Path descriptor) {
+    try {
+      return Files.readSymbolicLink(descriptor).toString();
+    } catch (IOException _) {
+      return "closed meanwhile";
+    }
   }
 }

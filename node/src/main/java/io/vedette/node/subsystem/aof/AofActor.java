@@ -3,6 +3,8 @@ package io.vedette.node.subsystem.aof;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.Signal;
 import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -75,6 +77,14 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
           shard.accept(result);
         }
       }
+    }
+    return this;
+  }
+
+  @Override
+  public Behavior<Message> onSignal(Signal signal) {
+    if (signal instanceof PostStop) {
+      disk.files().closeDescriptors();
     }
     return this;
   }

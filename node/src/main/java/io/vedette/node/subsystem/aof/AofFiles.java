@@ -264,7 +264,7 @@ final class AofFiles {
     }
   }
 
-  private void closeDescriptors() {
+  void closeDescriptors() {
     closeOpen();
     reserve.close();
   }

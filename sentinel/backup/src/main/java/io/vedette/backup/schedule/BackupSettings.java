@@ -7,6 +7,7 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.config.DirectiveType;
 import io.vedette.runtime.config.InvalidValueException;
+import java.io.File;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -83,7 +84,7 @@ public record BackupSettings(
       return "must be at most 512 printable ASCII characters";
     }
     if (!destination.isEmpty()
-        && !destination.startsWith("/")
+        && !new File(destination).isAbsolute()
         && !destination.startsWith(S3Storage.SCHEME)) {
       return "must be an absolute directory, s3://BUCKET/PREFIX, or empty";
     }
