@@ -66,7 +66,7 @@
     <!-- On busy cores, the C2 compiler takes more time than it saves, even in the simulations. Test JVMs share a
          directory, so jqwik keeps no file. Lettuce supports only Netty's older native transports. -->
     <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseCompactObjectHeaders
-      -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xms600m -Xmn300m -Xmx1g -Xss8m
+      -XX:+UseSerialGC ${test.jvm.huge-pages} -Xms600m -Xmn300m -Xmx1g -Xss8m
       --sun-misc-unsafe-memory-access=allow
       --add-opens java.base/jdk.internal.misc=ALL-UNNAMED
       --add-exports java.base/jdk.internal.vm=ALL-UNNAMED
@@ -75,6 +75,7 @@
       -Djqwik.reporting.onlyfailures=true -Djqwik.database=
       -Dio.lettuce.core.epoll=false -Dio.lettuce.core.iouring=false
       "-Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/deploy/rules/logback-test.xml"</test.jvm.flags>
+    <test.jvm.huge-pages/>
     <!-- With -am, -Dtest=X names a class that most modules do not have. The profile named-tests checks the whole build. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- The coverage profile sets this to JaCoCo's agent. -->
@@ -411,6 +412,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The JVMs of other systems reject this flag. -->
+      <id>linux</id>
+      <activation>
+        <os>
+          <name>Linux</name>
+        </os>
+      </activation>
+      <properties>
+        <test.jvm.huge-pages>-XX:+UseTransparentHugePages</test.jvm.huge-pages>
+      </properties>
+    </profile>
     <profile>
       <!-- Fails if -Dtest matches no test in any module. Surefire itself can only require a match in every module. -->
       <id>named-tests</id>

@@ -54,11 +54,12 @@ has_laravel() {
 # TIER
 install_from_debian() {
   local missing
-  mapfile -t missing < <(missing_packages "$1" | sort -u)
-  [ ${#missing[@]} -gt 0 ] || return 0
-  may_install && install_packages "${missing[@]}"
-  mapfile -t missing < <(missing_packages "$1" | sort -u)
-  [ ${#missing[@]} = 0 ] || say "not installed: ${missing[*]}. Tests that need them are skipped, or fail if CI=true."
+  missing=$(missing_packages "$1" | sort -u)
+  [ -n "$missing" ] || return 0
+  # shellcheck disable=SC2086
+  may_install && install_packages $missing
+  missing=$(missing_packages "$1" | sort -u | paste -sd' ' -)
+  [ -z "$missing" ] || say "not installed: $missing. Tests that need them are skipped, or fail if CI=true."
 }
 
 # NAME PACKAGE PROGRAM: installs a program that Debian does not package.
@@ -114,14 +115,15 @@ can_start() { { "$1" --version || "$1" -v; } >/dev/null 2>&1; }
 
 # PREFIX PROGRAMS PACKAGE...: unpacks the packages, and the missing dependencies of their programs, into PREFIX/root.
 unpack_packages() (
-  local prefix=$1 programs=$2 staging dependencies=() file program
+  local prefix=$1 programs=$2 staging file program dependencies=
   shift 2
   mkdir -p "$tool_cache" && staging=$(mktemp -d "$prefix.XXXXXX") && cd "$staging" || exit
   trap 'rm -rf "$staging"' EXIT
   [ -z "$programs" ] ||
-    mapfile -t dependencies < <(apt-get install --simulate --no-install-recommends "$@" | awk '$1 == "Inst" { print $2 }')
+    dependencies=$(apt-get install --simulate --no-install-recommends "$@" | awk '$1 == "Inst" { print $2 }')
   # As root, a successful download prints a warning about the owner of this directory.
-  apt-get download -qq "$@" "${dependencies[@]}" >apt.log 2>&1 || { cat apt.log >&2; exit 1; }
+  # shellcheck disable=SC2086
+  apt-get download -qq "$@" $dependencies >apt.log 2>&1 || { cat apt.log >&2; exit 1; }
   mkdir -p new/bin
   for file in ./*.deb; do dpkg-deb -x "$file" new/root || exit; done
   for program in $programs; do

@@ -56,7 +56,7 @@ run_tests() {
   export VEDETTE_JVM_OPTS="-XX:TieredStopAtLevel=1 ${VEDETTE_JVM_OPTS:-}"
   # They also skip the verification of bytecode and caches. The packaging does not, because it verifies what it archives.
   local quick_start="-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-VerifySharedSpaces $VEDETTE_JVM_OPTS"
-  local suite=("${properties[@]}" io.vedette.testkit.suite.SuiteMain "$test_logs" "$tier" "${patterns[@]}")
+  local suite=("${properties[@]}" io.vedette.testkit.suite.SuiteMain "$test_logs" "$tier" ${patterns[@]+"${patterns[@]}"})
   if [ $tier = quick ]; then
     VEDETTE_JVM_OPTS=$quick_start run_testkit "${suite[@]}" || status=$?
   else
@@ -97,7 +97,7 @@ search_mutants() {
   build_tests quick
   rm -rf "$target/mutants"
   say "each failure will be in ${target#"$home"/}/mutants/NAME/failure.txt"
-  run_testkit "${properties[@]}" io.vedette.testkit.explore.MutantsMain "$target/mutants" "${names[@]}"
+  run_testkit ${properties[@]+"${properties[@]}"} io.vedette.testkit.explore.MutantsMain "$target/mutants" ${names[@]+"${names[@]}"}
 }
 
 # TIER: installs the tools, and builds the jars and the tests. Keeps the build lock, so that the jars do not change.

@@ -4,15 +4,17 @@
 tool_cache=${XDG_CACHE_HOME:-${HOME:-}/.cache}
 toolchain=$tool_cache/vedette-jdk-$java_release
 
-# COMMAND: says what works on a system other than Linux, before a build would be wasted.
+# ARGUMENT...: refuses a command that needs Linux, before a build would be wasted.
 check_system() {
   local system=$OSTYPE
   case $system in linux*) return ;; darwin*) system=macOS ;; esac
-  local message="Vedette supports only Linux. On $system, use a Linux container or virtual machine.
-  'server' and tools that connect to a remote cluster may work here, but are not tested."
-  case $1 in
-    up | down | restart | bench | record | package | test) die "'$1' cannot run: $message" ;;
-    *) has_jars || say "$message" ;;
+  local advice="On $system, use a Linux container or virtual machine."
+  case "$system $* " in
+    "$system bench "* | "$system record "* | "$system package "*) die "'$1' needs Linux. $advice" ;;
+    "$system test"*" --full "* | "$system test"*" --release "*) die "the full and release tiers need Linux. $advice" ;;
+    macOS*) ;;
+    "$system up "* | "$system down "* | "$system restart "* | "$system test "*) die "'$1' needs Linux or macOS. $advice" ;;
+    *) has_jars || say "'server' and tools that connect to a remote cluster may work on $system, but are not tested" ;;
   esac
 }
 
@@ -32,7 +34,8 @@ find_java() {
   [ ! -f "$toolchain/.complete" ] || installed=$toolchain/lib/jvm
   on_path=$(type -P java) && on_path=$(readlink -f "$on_path") && on_path=${on_path%/bin/java}
   for home in "${JAVA_HOME:-}" "${on_path:-}" /usr/lib/jvm/* /usr/java/* /opt/jdk* /opt/java/* \
-    "${HOME:-}"/.sdkman/candidates/java/* "${HOME:-}"/.jdks/*{,/Contents/Home} /Library/Java/JavaVirtualMachines/*/Contents/Home "$installed"; do
+    "${HOME:-}"/.sdkman/candidates/java/* "${HOME:-}"/.jdks/*{,/Contents/Home} {,"${HOME:-}"}/Library/Java/JavaVirtualMachines/*/Contents/Home \
+    {/opt/homebrew,/usr/local}/opt/openjdk*/libexec/openjdk.jdk/Contents/Home "$installed"; do
     # A runtime without a compiler cannot build.
     [ -x "$home/bin/javac" ] || [ "${VEDETTE_BUILD:-}" = never ] || continue
     [ -n "$home" ] && major=$(jdk_major "$home") && [ "$major" -ge "$java_release" ] && { java_home=$home; return 0; }

@@ -41,3 +41,49 @@ jobs:
           path: |
             deploy/target/test-logs
             deploy/target/process-tests/**/*.log
+
+  arm64:
+    runs-on: ubuntu-24.04-arm
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+      # Root is needed to install the test tools.
+      - run: sudo env "JAVA_HOME=$JAVA_HOME" "PATH=$PATH" deploy/vedette test
+
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+      - name: Run the README's commands with the system's bash
+        run: |
+          export PATH=/bin:$PATH
+          deploy/vedette up
+          deploy/vedette cli set foo bar
+          deploy/vedette drill kill-master
+          deploy/vedette status
+          deploy/vedette down
+      # Without CI=true, a test that needs a missing tool is skipped.
+      - run: env -u CI /bin/bash deploy/vedette test
+
+  windows:
+    runs-on: windows-2025
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+      # The profile named-tests runs a shell script.
+      - name: Test the embedded server and cluster
+        shell: bash
+        run: mvn -B -ntp -pl deploy/embedded -am -P '!named-tests' -Dtest=VedetteTest,VedetteClusterTest test

@@ -11,7 +11,8 @@
 # The JVM decodes file names with the locale's encoding, so non-ASCII names need a UTF-8 locale.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in
   *[Uu][Tt][Ff]-8* | *[Uu][Tt][Ff]8*) ;;
-  *) export LC_ALL=C.UTF-8 ;;
+  # Older releases of macOS lack C.UTF-8.
+  *) if [[ $OSTYPE = darwin* ]]; then export LC_ALL=en_US.UTF-8; else export LC_ALL=C.UTF-8; fi ;;
 esac
 
 say() { printf 'vedette: %s\n' "$*" >&2; }
@@ -210,7 +211,8 @@ run() {
       -XX:Tier4BackEdgeThreshold=400000 "-XX:CompileCommandFile=${BASH_SOURCE[0]%/*}/jit-commands")
     # Memory that buffers and compilers have used and freed would otherwise stay with the process.
     export MALLOC_ARENA_MAX=2
-    jvm+=(-XX:TrimNativeHeapInterval=5000)
+    # On other systems, the JVM warns that it cannot trim.
+    [[ $OSTYPE != linux* ]] || jvm+=(-XX:TrimNativeHeapInterval=5000)
   fi
   case $role in
     server | node | proxy)
@@ -264,7 +266,10 @@ run() {
   case $home in *:*) die "cannot run from '$home': Java does not support ':' in the class path; move Vedette to another directory" ;; esac
   shopt -s execfail
   # shellcheck disable=SC2086
-  exec "$java_home/bin/java" "${jvm[@]}" ${VEDETTE_JVM_OPTS:-} "-Dvedette.home=$home" -cp "$class_path" "$main" "$@"
+  set -- "$java_home/bin/java" "${jvm[@]}" ${VEDETTE_JVM_OPTS:-} "-Dvedette.home=$home" -cp "$class_path" "$main" "$@"
+  # A daemon and cli need the exact command line (ProcessCommandLine).
+  [ -r /proc/self/cmdline ] || export VEDETTE_COMMAND_LINE="$(printf '%s\0' "$@" | base64)"
+  exec "$@"
   die "cannot execute $java_home/bin/java: it needs Linux with glibc (not musl, as in Alpine) and the CPU architecture that it was built for"
 }
 

@@ -70,7 +70,7 @@ public final class NodeMain {
           Runs a standalone server, like redis-server. FILE is a Redis configuration file; - reads
           the configuration from standard input. Directives on the command line override both:
 
-            vedette server /etc/redis/redis.conf --port 7000 --appendonly yes
+            vedette server /etc/redis/redis.conf --port 6380 --appendonly yes
           With --sentinel, runs a sentinel for the Redis masters in FILE instead.
 
           See docs/reference/DIRECTIVES.md for all directives.""";

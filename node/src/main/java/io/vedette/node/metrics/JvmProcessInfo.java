@@ -1,11 +1,13 @@
 package io.vedette.node.metrics;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.vedette.node.stats.ProcessInfo;
 import io.vedette.runtime.Release;
 import io.vedette.runtime.process.CpuTimes;
 import io.vedette.runtime.process.OsName;
 import io.vedette.runtime.service.Supervision;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -100,12 +102,20 @@ public final class JvmProcessInfo implements ProcessInfo {
 
   @Override
   public long residentBytes() {
-    return bytes(read("/proc/self/status"), "VmRSS");
+    long bytes = bytes(read("/proc/self/status"), "VmRSS");
+    // The JDK does not report the resident size, so this is an estimate.
+    return bytes != 0
+        ? bytes
+        : committedMemoryBytes()
+            + ManagementFactory.getMemoryMXBean().getNonHeapMemoryUsage().getCommitted();
   }
 
   @Override
   public long systemMemoryBytes() {
-    return bytes(read("/proc/meminfo"), "MemTotal");
+    long bytes = bytes(read("/proc/meminfo"), "MemTotal");
+    return bytes != 0
+        ? bytes
+        : ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
   }
 
   /**

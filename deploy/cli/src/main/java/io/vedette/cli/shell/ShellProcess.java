@@ -1,6 +1,7 @@
 package io.vedette.cli.shell;
 
 import io.vedette.runtime.config.ByteStrings;
+import io.vedette.runtime.process.ProcessCommandLine;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,8 +25,7 @@ public final class ShellProcess {
     if (lastArguments.stream().allMatch(argument -> argument.indexOf(REPLACEMENT_CHARACTER) < 0)) {
       return lastArguments.stream().map(ByteStrings::encode).toList();
     }
-    String line = Files.readString(Path.of("/proc/self/cmdline"), StandardCharsets.ISO_8859_1);
-    List<String> all = List.of(line.substring(0, line.length() - 1).split("\0", -1));
+    List<String> all = ProcessCommandLine.read(StandardCharsets.ISO_8859_1);
     return all.subList(all.size() - lastArguments.size(), all.size());
   }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the launcher's scripts with a PATH that has no Maven, and with a stub of conda. */
@@ -79,10 +80,27 @@ class LauncherScriptTest {
         .doesNotContain("apt");
   }
 
-  @Test
-  void saysWhatIsSupportedOnMacOsBeforeItBuilds() {
-    assertThat(run("OSTYPE=darwin24 \"$BASH\" \"$0/vedette\" up"))
-        .contains("'up' cannot run", "On macOS")
+  @ParameterizedTest
+  @CsvSource({
+    "darwin24, package, 'package'' needs Linux. On macOS'",
+    "darwin24, test ServerIT --full, the full and release tiers need Linux",
+    "msys, up, 'up'' needs Linux or macOS. On msys'"
+  })
+  void refusesACommandThatNeedsAnotherSystemBeforeItBuilds(
+      String system, String command, String message) {
+    assertThat(run("OSTYPE=" + system + " \"$BASH\" \"$0/vedette\" " + command))
+        .contains(message)
         .doesNotContain("building");
+  }
+
+  /** macOS has bash 3.2. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"vedette", "toolchain.sh", "test.sh", "test-tools.sh", "package/launch.sh"})
+  void usesNoCommonFeatureOfBash4(String script) throws IOException {
+    assertThat(Files.readString(Checkout.resolve("deploy").resolve(script)))
+        .doesNotContain(
+            "mapfile", "readarray", "coproc", "wait -n", "globstar", "&>>", "|&", ";&", "[-1]")
+        .doesNotContainPattern("(declare|local) -[Agn]|\\$\\{\\w+(,|\\^|@[A-Za-z])|\\[ -v ");
   }
 }

@@ -57,11 +57,18 @@ public final class ClusterProcesses {
   }
 
   private static void scan(BiConsumer<Found, Path> withConfigDirectory) {
+    if (PsEntry.IS_NEEDED) {
+      PsEntry.all()
+          .filter(ps -> ps.command().contains(CONFIG))
+          .forEach(ps -> look(ps.id(), ps::arguments, withConfigDirectory));
+      return;
+    }
     byte[] buffer = new byte[MAX_COMMAND_LINE_BYTES];
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROC, "[0-9]*")) {
       for (Path process : processes) {
         long pid = Long.parseLong(process.getFileName().toString());
-        ProcessId.find(pid).ifPresent(id -> look(process, id, buffer, withConfigDirectory));
+        ProcessId.find(pid)
+            .ifPresent(id -> look(id, () -> commandLine(process, id, buffer), withConfigDirectory));
       }
     } catch (IOException e) {
       throw new ClusterException("cannot list the processes: " + e.getMessage(), e);
@@ -73,16 +80,20 @@ public final class ClusterProcesses {
     return of(dir).stream().filter(one -> one.name().equals(name)).toList();
   }
 
-  private static void look(Path process, ProcessId id, byte[] buffer, BiConsumer<Found, Path> out) {
+  private interface CommandLine {
+    List<String> read() throws IOException;
+  }
+
+  private static void look(ProcessId id, CommandLine commandLine, BiConsumer<Found, Path> out) {
     try {
-      Started started = read(commandLine(process, id, buffer)).orElse(null);
+      Started started = read(commandLine.read()).orElse(null);
       if (started != null) {
         out.accept(
             new Found(started.role(), started.name(), id),
-            real(directoryOf(process, started.file())));
+            real(directoryOf(PROC.resolve(Long.toString(id.pid())), started.file())));
       }
     } catch (IOException _) {
-      // The process has exited or belongs to another user.
+      // The process has exited, or its command line or working directory is not readable.
     }
   }
 

@@ -1,6 +1,5 @@
 package io.vedette.cluster.process;
 
-import io.vedette.cluster.ClusterException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -35,7 +34,7 @@ final class CpuClock {
       MemorySegment secondsAndNanos = arena.allocate(ValueLayout.JAVA_LONG, 2);
       int clock = (int) ~pid << 3 | SCHEDULED;
       if ((int) GET_TIME.invokeExact(clock, secondsAndNanos) != 0) {
-        throw new ClusterException("process " + pid + " has exited");
+        throw ProcessId.exited(pid);
       }
       return secondsAndNanos.getAtIndex(ValueLayout.JAVA_LONG, 0) * NANOS_PER_SECOND
           + secondsAndNanos.getAtIndex(ValueLayout.JAVA_LONG, 1);

@@ -2,6 +2,7 @@ package io.vedette.cluster.process;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.runtime.logging.LogFile;
+import io.vedette.runtime.process.ProcessSignals;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -109,7 +110,9 @@ public record Launcher(
 
   private ProcessId start(Path log, boolean mayRecord, List<String> arguments) {
     List<String> command = new ArrayList<>();
-    command.add("setsid");
+    if (!PsEntry.IS_NEEDED) {
+      command.add("setsid");
+    }
     command.addAll(before);
     command.add(script());
     command.addAll(arguments);
@@ -118,6 +121,10 @@ public record Launcher(
             .redirectInput(new File("/dev/null"))
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    if (PsEntry.IS_NEEDED) {
+      // macOS has no setsid program.
+      builder.environment().put(ProcessSignals.NEW_SESSION_VARIABLE, "1");
+    }
     builder.environment().put("VEDETTE_BUILD", "never");
     // The new process shares this process's cgroup, so it must not claim the whole memory limit.
     builder.environment().put("VEDETTE_CGROUP", "shared");

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /**
  * Identifies a process by its pid and start time, because the kernel reuses pids.
  *
- * @param startTicks field 22 of {@code /proc/PID/stat}: clock ticks from boot to the start
+ * @param startTicks field 22 of {@code /proc/PID/stat}: clock ticks from boot to the start. Without
+ *     {@code /proc}, the seconds since 1970
  */
 public record ProcessId(long pid, long startTicks) {
   /** The placeholder for a process that has not started. */
@@ -35,18 +36,43 @@ public record ProcessId(long pid, long startTicks) {
   private static final int START_TICKS_FIELD = 19;
   private static final long PF_KTHREAD = 0x0020_0000;
 
+  /**
+   * @param isExiting whether only other threads than the main thread are left
+   */
+  private record Status(long startTicks, boolean isAlive, boolean isExiting) {}
+
   /** Returns the process with this pid. Throws if there is none. */
   public static ProcessId of(long pid) {
     return find(pid)
         .orElseThrow(() -> new ClusterException("process " + pid + " has already exited"));
   }
 
+  static ClusterException exited(long pid) {
+    return new ClusterException("process " + pid + " has exited");
+  }
+
   /** Returns the process with this pid; empty if there is none. */
   static Optional<ProcessId> find(long pid) {
+    return status(pid).map(status -> new ProcessId(pid, status.startTicks));
+  }
+
+  private static Optional<Status> status(long pid) {
+    if (PsEntry.IS_NEEDED) {
+      return PsEntry.find(pid)
+          .map(
+              ps ->
+                  new Status(
+                      ps.id().startTicks, !ps.state().startsWith("Z"), ps.state().contains("E")));
+    }
     String[] stat = stat(pid);
-    return stat.length == 0
-        ? Optional.empty()
-        : Optional.of(new ProcessId(pid, Long.parseLong(stat[START_TICKS_FIELD])));
+    if (stat.length == 0) {
+      return Optional.empty();
+    }
+    boolean hasMainExited = EXITED.contains(stat[STATE_FIELD]);
+    boolean isExiting = hasMainExited && Integer.parseInt(stat[THREADS_FIELD]) > 1;
+    return Optional.of(
+        new Status(
+            Long.parseLong(stat[START_TICKS_FIELD]), !hasMainExited || isExiting, isExiting));
   }
 
   /**
@@ -54,19 +80,12 @@ public record ProcessId(long pid, long startTicks) {
    * keeps the ports and file locks of the process.
    */
   public boolean isAlive() {
-    return isAlive(stat(pid));
-  }
-
-  private boolean isAlive(String[] stat) {
-    return stat.length > 0
-        && Long.parseLong(stat[START_TICKS_FIELD]) == startTicks
-        && (!EXITED.contains(stat[STATE_FIELD]) || Integer.parseInt(stat[THREADS_FIELD]) > 1);
+    return status(pid).filter(it -> it.startTicks == startTicks && it.isAlive).isPresent();
   }
 
   /** Returns whether it is still alive, although its main thread has exited. */
   public boolean isExiting() {
-    String[] stat = stat(pid);
-    return isAlive(stat) && EXITED.contains(stat[STATE_FIELD]);
+    return status(pid).filter(it -> it.startTicks == startTicks && it.isExiting).isPresent();
   }
 
   /** Waits for a process that is about to exit. Throws on timeout. */
@@ -93,6 +112,9 @@ public record ProcessId(long pid, long startTicks) {
   }
 
   private boolean areAllThreads(Predicate<String> inState) {
+    if (PsEntry.IS_NEEDED) {
+      return PsEntry.find(pid).map(ps -> inState.test(ps.state().substring(0, 1))).orElse(true);
+    }
     try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
       return threads.allMatch(
           thread -> {
@@ -106,7 +128,9 @@ public record ProcessId(long pid, long startTicks) {
 
   /** CPU time that it used so far, user and system, in nanoseconds. */
   public long cpuNanos() {
-    return CpuClock.nanos(pid);
+    return PsEntry.IS_NEEDED
+        ? PsEntry.find(pid).orElseThrow(() -> exited(pid)).cpuNanos()
+        : CpuClock.nanos(pid);
   }
 
   /** Like {@link #cpuNanos}, but empty if the process has exited. */
@@ -125,7 +149,8 @@ public record ProcessId(long pid, long startTicks) {
 
   /** Loads the code that sends signals, so that the first one is not delayed. */
   public static void prepareSignals() {
-    of(ProcessHandle.current().pid()).signal("0");
+    // SIGCONT has no effect on a running process.
+    of(ProcessHandle.current().pid()).signal("CONT");
   }
 
   /** Signals all live processes at once. */

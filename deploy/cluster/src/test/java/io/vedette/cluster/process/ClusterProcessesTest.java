@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ClusterProcessesTest {
@@ -35,6 +37,7 @@ class ClusterProcessesTest {
 
   /** A process that has just been started executes setsid, the launcher and then the JVM. */
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's /proc")
   void aProcessIsFoundWhileItExecutesAnotherProgram(@TempDir Path dir) throws IOException {
     String again = "exec sh -c \"$0\" \"$0\" \"$@\"";
     Process process =

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class ProcessIdTest {
   private static final Duration SOON = Duration.ofSeconds(60);
@@ -35,6 +37,9 @@ class ProcessIdTest {
   }
 
   @Test
+  @EnabledOnOs(
+      value = OS.LINUX,
+      disabledReason = "only Linux reports the main thread of a process as exited")
   void aProcessIsAliveUntilItsLastThreadHasExited() throws Exception {
     Path python = Path.of("/usr/bin/python3");
     assumeTrue(Files.isExecutable(python), "python3 is not installed");

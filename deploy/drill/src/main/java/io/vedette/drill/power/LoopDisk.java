@@ -28,6 +28,9 @@ public record LoopDisk(Path image, Path root) implements AutoCloseable {
    * ClusterException} that names the requirements.
    */
   public static LoopDisk mount(Path directory) {
+    if (!System.getProperty("os.name").equals("Linux")) {
+      throw new ClusterException("skipped: power-loss drills need Linux");
+    }
     LoopDisk disk = new LoopDisk(directory.resolve("disk.img"), directory.resolve("disk"));
     try {
       disk.make();

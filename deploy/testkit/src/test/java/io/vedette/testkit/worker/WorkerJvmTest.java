@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class WorkerJvmTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -92,6 +94,7 @@ class WorkerJvmTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "orphans are found in Linux's /proc")
   void theProcessesOfACrashedWorkerAreKilled() throws IOException {
     ProcessHandle server = ProcessHandle.of(reply("start")).orElseThrow();
     assertThat(jvm.startedProcesses()).containsExactly(server);

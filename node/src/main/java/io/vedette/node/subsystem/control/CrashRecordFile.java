@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.control;
 
 import io.vedette.runtime.process.EmbeddedContext;
 import io.vedette.runtime.process.MemberContext;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -38,23 +39,37 @@ public final class CrashRecordFile {
           () -> member.sharedMemory().remove(key));
     }
     Path parent = Files.isDirectory(CONTAINER_VOLUME) ? CONTAINER_VOLUME : SHARED_MEMORY;
-    Path file =
-        parent.resolve("vedette-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)));
+    String name = "vedette-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
     try {
-      return new CrashRecord(map(file), () -> delete(file));
+      if (Files.notExists(parent)) {
+        // macOS has no tmpfs. After a reboot, a file on disk can be outdated, so it gets a new
+        // name.
+        Path own = Path.of(System.getProperty("java.io.tmpdir"));
+        return map(own.resolve(name + "-" + readMacBootId()), own);
+      }
+      if (!Files.getFileStore(parent).type().equals("tmpfs")) {
+        throw new IOException("not a tmpfs");
+      }
+      return map(parent.resolve(name), Path.of("/proc/self/task"));
     } catch (IOException e) {
       LOG.info(
           "Cannot use {}, so a crash of this process will count as a power failure: {}",
-          file,
+          parent.resolve(name),
           e.toString());
       return new CrashRecord(ByteBuffer.allocate(CrashRecord.BYTES), () -> {});
     }
   }
 
-  private static ByteBuffer map(Path file) throws IOException {
-    if (!Files.getFileStore(file.getParent()).type().equals("tmpfs")) {
-      throw new IOException("not a tmpfs");
+  private static UUID readMacBootId() throws IOException {
+    Process sysctl = new ProcessBuilder("sysctl", "-n", "kern.bootsessionuuid").start();
+    try (BufferedReader output = sysctl.inputReader()) {
+      return UUID.fromString(output.readAllAsString().strip());
+    } catch (IllegalArgumentException _) {
+      throw new IOException("the system has neither that directory nor a boot session ID");
     }
+  }
+
+  private static CrashRecord map(Path file, Path ownedByUser) throws IOException {
     try (FileChannel channel =
         FileChannel.open(
             file,
@@ -65,15 +80,15 @@ public final class CrashRecordFile {
                 LinkOption.NOFOLLOW_LINKS),
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
       // Any user can create files in the directory.
-      if (!Files.getOwner(file, LinkOption.NOFOLLOW_LINKS)
-          .equals(Files.getOwner(Path.of("/proc/self/task")))) {
+      if (!Files.getOwner(file, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(ownedByUser))) {
         throw new IOException("another user owns the file");
       }
       if (channel.size() < CrashRecord.BYTES) {
         // A full file system fails here, and not with a signal on the first store.
         channel.write(ByteBuffer.allocate(CrashRecord.BYTES), 0);
       }
-      return channel.map(FileChannel.MapMode.READ_WRITE, 0, CrashRecord.BYTES);
+      return new CrashRecord(
+          channel.map(FileChannel.MapMode.READ_WRITE, 0, CrashRecord.BYTES), () -> delete(file));
     }
   }
 

@@ -47,8 +47,9 @@ public final class LogFile extends OutputStream {
   public static void rotateStandardOutput() {
     String name = System.getenv(OUTPUT_VARIABLE);
     try {
-      // A child process inherits the variable, but may have another output.
-      if (name != null && Files.isSameFile(Path.of(name), Path.of("/proc/self/fd/1"))) {
+      // A child process inherits the variable, but may have another output. Only Linux shows that.
+      Path output = Path.of("/proc/self/fd/1");
+      if (name != null && (Files.notExists(output) || Files.isSameFile(Path.of(name), output))) {
         PrintStream log =
             new PrintStream(
                 new LogFile(Path.of(name), MAX_OUTPUT_BYTES), true, StandardCharsets.UTF_8);

@@ -1,13 +1,16 @@
 package io.vedette.runtime.process;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * CPU time as reported by the kernel; 0 on systems without {@code /proc}.
+ * CPU time as reported by the kernel. Without {@code /proc}, all of it counts as user time.
  *
  * @param userSeconds the time in user mode
  * @param systemSeconds the time in kernel mode
@@ -20,15 +23,21 @@ public record CpuTimes(double userSeconds, double systemSeconds) {
   private static final int IDLE_TICKS_FIELD = 4;
 
   public static CpuTimes ofProcess() {
-    return read("/proc/self/stat");
+    return read("/proc/self/stat")
+        .orElseGet(
+            () ->
+                ofNanos(
+                    ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
+                        .getProcessCpuTime()));
   }
 
   /** Returns the CPU time of the calling thread. */
   public static CpuTimes ofThread() {
-    return read("/proc/thread-self/stat");
+    return read("/proc/thread-self/stat")
+        .orElseGet(() -> ofNanos(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime()));
   }
 
-  /** Returns the total idle time of all CPUs. */
+  /** Returns the total idle time of all CPUs; 0 without {@code /proc}. */
   public static long machineIdleMs() {
     try (Stream<String> lines = Files.lines(Path.of("/proc/stat"))) {
       return lines.findFirst().map(CpuTimes::idleMs).orElse(0L);
@@ -45,11 +54,15 @@ public record CpuTimes(double userSeconds, double systemSeconds) {
     return Math.round(ticks * 1_000 / TICKS_PER_SECOND);
   }
 
-  private static CpuTimes read(String path) {
+  private static CpuTimes ofNanos(long nanos) {
+    return new CpuTimes(Math.max(0, nanos) / 1e9, 0);
+  }
+
+  private static Optional<CpuTimes> read(String path) {
     try {
-      return parse(Files.readString(Path.of(path)).strip());
+      return Optional.of(parse(Files.readString(Path.of(path)).strip()));
     } catch (IOException e) {
-      return new CpuTimes(0, 0);
+      return Optional.empty();
     }
   }
 

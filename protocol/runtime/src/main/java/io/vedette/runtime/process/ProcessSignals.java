@@ -14,6 +14,9 @@ import org.slf4j.LoggerFactory;
  * of {@code sun.misc}.
  */
 public final class ProcessSignals {
+  /** If this environment variable is set, a server process starts a session of its own. */
+  public static final String NEW_SESSION_VARIABLE = "VEDETTE_NEW_SESSION";
+
   private static final String HANG_UP = "HUP";
   private static final String INTERRUPT = "INT";
   private static final String IGNORE = "SIG_IGN";
@@ -36,6 +39,15 @@ public final class ProcessSignals {
     }
   }
 
+  /** Returns the number of a signal, which differs between systems. */
+  public static int numberOf(String name) {
+    try {
+      return (int) signal(name).getClass().getMethod("getNumber").invoke(signal(name));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
   private static Object signal(String name) throws ReflectiveOperationException {
     return Class.forName("sun.misc.Signal").getConstructor(String.class).newInstance(name);
   }
@@ -46,6 +58,9 @@ public final class ProcessSignals {
    * only in a dedicated server process.
    */
   public static void installServerHandlers() {
+    if (System.getenv(NEW_SESSION_VARIABLE) != null) {
+      leaveSession();
+    }
     try {
       Object ignore = constant(IGNORE);
       handle(HANG_UP, ignore);
@@ -117,7 +132,7 @@ public final class ProcessSignals {
   private static void handle(String name, Object handler) throws ReflectiveOperationException {
     if (set(name, handler) == constant(IGNORE) && handler != constant(IGNORE)) {
       // The JVM installs no handler for a signal that was ignored at startup.
-      restoreDefault((int) signal(name).getClass().getMethod("getNumber").invoke(signal(name)));
+      restoreDefault(numberOf(name));
       set(name, handler);
     }
   }
@@ -127,6 +142,23 @@ public final class ProcessSignals {
     Class<?> type = Class.forName("sun.misc.Signal");
     return type.getMethod("handle", type, Class.forName("sun.misc.SignalHandler"))
         .invoke(null, signal(name), handler);
+  }
+
+  /** Starts a new session, which the terminal's signals do not reach. */
+  @SuppressWarnings("restricted") // Calls into the C library.
+  private static void leaveSession() {
+    Linker linker = Linker.nativeLinker();
+    try {
+      int _ =
+          (int)
+              linker
+                  .downcallHandle(
+                      linker.defaultLookup().findOrThrow("setsid"),
+                      FunctionDescriptor.of(ValueLayout.JAVA_INT))
+                  .invokeExact();
+    } catch (Throwable e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   @SuppressWarnings("restricted") // Calls into the C library.

@@ -1,16 +1,13 @@
 package io.vedette.runtime.service;
 
+import io.vedette.runtime.process.ProcessCommandLine;
+import io.vedette.runtime.process.ProcessSignals;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.ValueLayout;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Implements Redis's {@code daemonize}. A JVM cannot fork, so the process launches its own command
@@ -20,6 +17,9 @@ import java.util.List;
 final class Daemon {
   /** Set in the environment of the process that is the daemon. */
   private static final String MARK = "VEDETTE_DAEMON";
+
+  /** The last byte on the daemon's standard error. An exiting process closes that stream too. */
+  private static final int DETACHED = 0;
 
   private Daemon() {}
 
@@ -36,8 +36,9 @@ final class Daemon {
    * @throws IOException if it cannot be started
    */
   static int start(byte[] input) throws IOException {
-    ProcessBuilder again = new ProcessBuilder(commandLine());
+    ProcessBuilder again = new ProcessBuilder(ProcessCommandLine.read(StandardCharsets.UTF_8));
     again.environment().put(MARK, "1");
+    again.environment().put(ProcessSignals.NEW_SESSION_VARIABLE, "1");
     again.redirectOutput(ProcessBuilder.Redirect.DISCARD);
     Process daemon = again.start();
     try (OutputStream in = daemon.getOutputStream()) {
@@ -45,54 +46,22 @@ final class Daemon {
     } catch (IOException _) {
       // The daemon exited before reading its input; the reason is on its standard error.
     }
-    // Returns when the daemon has detached or exited.
-    daemon.getErrorStream().transferTo(System.err);
-    try {
-      return daemon.isAlive() && isDetached(daemon) ? 0 : daemon.waitFor();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return 1;
+    InputStream errors = daemon.getErrorStream();
+    int next;
+    while ((next = errors.read()) != DETACHED && next >= 0) {
+      System.err.write(next);
     }
-  }
-
-  /**
-   * Whether the daemon has redirected its standard error. The end of that stream proves nothing,
-   * because an exiting process closes it too.
-   */
-  private static boolean isDetached(Process daemon) {
-    try {
-      Path error = Path.of("/proc", Long.toString(daemon.pid()), "fd", "2");
-      return Files.readSymbolicLink(error).equals(Path.of("/dev/null"));
-    } catch (IOException _) {
-      return false;
-    }
-  }
-
-  /** Starts a new session without a controlling terminal. Call it first. */
-  @SuppressWarnings("restricted") // Calls into the C library.
-  static void leaveSession() {
-    Linker linker = Linker.nativeLinker();
-    try {
-      int _ =
-          (int)
-              linker
-                  .downcallHandle(
-                      linker.defaultLookup().findOrThrow("setsid"),
-                      FunctionDescriptor.of(ValueLayout.JAVA_INT))
-                  .invokeExact();
-    } catch (Throwable e) {
-      throw new IllegalStateException(e);
-    }
+    System.err.flush();
+    return next == DETACHED ? 0 : daemon.onExit().join().exitValue();
   }
 
   /** Closes standard error, which lets the waiting parent exit. */
-  static void detach() throws IOException {
+  static void detach() {
     // The JVM redirects a closed standard stream to /dev/null.
-    new FileOutputStream(FileDescriptor.err).close();
-  }
-
-  private static List<String> commandLine() throws IOException {
-    String words = Files.readString(Path.of("/proc/self/cmdline"));
-    return Arrays.asList(words.substring(0, words.length() - 1).split("\0", -1));
+    try (OutputStream errors = new FileOutputStream(FileDescriptor.err)) {
+      errors.write(DETACHED);
+    } catch (IOException _) {
+      // The parent has been killed.
+    }
   }
 }

@@ -50,9 +50,6 @@ public final class Service {
   }
 
   public void openLog() throws ConfigException {
-    if (daemon) {
-      Daemon.leaveSession();
-    }
     ServiceDirectives.applyLogLevel(config);
     if (!config.get(ServiceDirectives.LOGFILE).isEmpty()) {
       try {
