@@ -134,7 +134,10 @@ public final class FaultTolerance {
     return "a power failure of all hosts " + effect;
   }
 
-  private static String describeDiskLoss(BackupStatus backups) {
+  private String describeDiskLoss(BackupStatus backups) {
+    if (model.topology().site().role().isFollowing()) {
+      return "leaves the primary's archive";
+    }
     if (!backups.isEnabled()) {
       return "loses everything (no scheduled backups)";
     }

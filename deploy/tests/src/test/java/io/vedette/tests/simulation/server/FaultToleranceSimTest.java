@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.client.Reply;
 import io.vedette.control.ComparedSettings;
+import io.vedette.protocol.topology.SiteState;
+import io.vedette.sentinel.view.FailureModel;
 import io.vedette.sentinel.view.FaultTolerance;
 import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.QuietServerLogs;
@@ -17,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -97,6 +100,27 @@ class FaultToleranceSimTest {
         .satisfiesExactly(
             line -> assertThat(line).contains(singleFailure),
             line -> assertThat(line).contains(powerFailure, "no scheduled backups"));
+  }
+
+  @Test
+  void aStandbyWithoutBackupsOfItsOwnDoesNotLoseEverything() {
+    scheduler = new Scheduler(Seeds.one());
+    start(1, "confirm-writes in-sync");
+    FailureModel model = cluster.sentinels().getFirst().failureModel();
+    FailureModel standby =
+        new FailureModel(
+            model.topology().withSite(SiteState.NEW_STANDBY),
+            model.processes(),
+            model.usableCopies(),
+            model.electableCopies(),
+            model.neededSentinels());
+    assertThat(
+            new FaultTolerance(
+                    standby, cluster.nodes().getFirst().config().matching(ComparedSettings.OF_NODE))
+                .describe(BackupStatus.OFF))
+        .last()
+        .asString()
+        .endsWith("losing all disks leaves the primary's archive");
   }
 
   private void start(int copies, String settings) {
