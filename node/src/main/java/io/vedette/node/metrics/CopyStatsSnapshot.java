@@ -10,10 +10,10 @@ import io.vedette.node.stats.SlowCommand;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.stats.LatencyHistograms;
+import io.vedette.store.client.SlowReport;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +25,11 @@ import java.util.function.Supplier;
  * handed to any other thread.
  */
 public final class CopyStatsSnapshot implements StatsSink {
-  /** The maximum number of slow commands in a snapshot. */
+  /** A snapshot has this many of the latest slow commands. */
   private static final int SLOW_COMMANDS = 20;
+
+  /** It also has this many older stalls, which shorter commands would otherwise soon hide. */
+  private static final int OLDER_STALLS = 3;
 
   private final String shard;
   private final Map<String, Double> numbers = new HashMap<>();
@@ -99,9 +102,11 @@ public final class CopyStatsSnapshot implements StatsSink {
 
   @Override
   public void slow(Iterable<SlowCommand> latest) {
-    Iterator<SlowCommand> entries = latest.iterator();
-    while (entries.hasNext() && slowCommands.size() < SLOW_COMMANDS) {
-      slowCommands.add(entries.next());
+    for (SlowCommand entry : latest) {
+      boolean isStall = entry.waitedFor() == null && entry.tookMicros() >= SlowReport.STALL_MICROS;
+      if (slowCommands.size() < SLOW_COMMANDS + (isStall ? OLDER_STALLS : 0)) {
+        slowCommands.add(entry);
+      }
     }
   }
 

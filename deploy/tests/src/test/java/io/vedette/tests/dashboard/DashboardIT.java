@@ -17,6 +17,7 @@ import io.vedette.runtime.json.Json;
 import io.vedette.tests.process.Servers;
 import io.vedette.transport.tls.Tls;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -42,26 +43,11 @@ class DashboardIT {
 
         @Override
         public CompletionStage<String> slowCommands() {
-          return CompletableFuture.completedFuture(
-              Json.write(
-                  Map.of(
-                      "node-1",
-                      List.of(
-                          Map.of(
-                              "shard",
-                              "shard-0",
-                              "id",
-                              1,
-                              "atMs",
-                              1_000,
-                              "tookMicros",
-                              12_000,
-                              "command",
-                              "SET " + HOSTILE,
-                              "client",
-                              "",
-                              "clientName",
-                              HOSTILE)))));
+          List<Object> entries =
+              new ArrayList<>(
+                  Collections.nCopies(20, slowCommand(9_000, 12_000, "SET " + HOSTILE)));
+          entries.add(slowCommand(1_000, 7_000_000, "EVAL stalled"));
+          return CompletableFuture.completedFuture(Json.write(Map.of("node-1", entries)));
         }
 
         @Override
@@ -100,7 +86,7 @@ class DashboardIT {
           .containsPattern("<figcaption><span>\\d\\d:\\d\\d")
           .contains("failed in total 37, peak 30", "node-1 5&nbsp;GB", "of 42&nbsp;MB", "bar tight")
           .contains("class=\"outage\"", "shard-0 outage: &lt;img")
-          .contains("<code>SET &lt;img src=x")
+          .contains("<code>SET &lt;img src=x", "EVAL stalled")
           .doesNotContain("<img", "owned</title>", "Update failed", "Cannot load");
     }
   }
@@ -160,6 +146,24 @@ class DashboardIT {
                     1_000,
                     "steps",
                     List.of(Map.of("afterMs", 312, "text", HOSTILE, "turn", true))))));
+  }
+
+  private static Map<String, Object> slowCommand(long atMs, long tookMicros, String command) {
+    return Map.of(
+        "shard",
+        "shard-0",
+        "id",
+        atMs,
+        "atMs",
+        atMs,
+        "tookMicros",
+        tookMicros,
+        "command",
+        command,
+        "client",
+        "",
+        "clientName",
+        HOSTILE);
   }
 
   private static Map<String, Object> use() {

@@ -5,6 +5,8 @@ const EVERY_MS = 1000;
 const SLOW_EVERY_MS = 3000;
 const PATIENCE_MS = 4000;
 const SLOW_SHOWN = 10;
+const STALLS_SHOWN = 3;
+const STALL_MICROS = 1e6;
 const HOT_KEYS_SHOWN = 5;
 const LONG_COMMAND = 140;
 const MEASURES = ['reads', 'writes', 'received', 'sent'];
@@ -190,7 +192,9 @@ async function slow() {
     if (!answer.ok) throw new Error(await answer.text());
     const entries = Object.values(await answer.json()).flat();
     hotKeys(entries);
-    const latest = entries.filter(entry => 'command' in entry).sort((one, other) => other.atMs - one.atMs).slice(0, SLOW_SHOWN);
+    const commands = entries.filter(entry => 'command' in entry).sort((one, other) => other.atMs - one.atMs);
+    const stalls = commands.filter(entry => !entry.waitedFor && entry.tookMicros >= STALL_MICROS).slice(0, STALLS_SHOWN);
+    const latest = commands.filter((entry, i) => i < SLOW_SHOWN || stalls.includes(entry));
     const longest = Math.max(...latest.map(entry => entry.tookMicros));
     show(at('slow'), latest.length ? [make('ul', {}, latest.map(entry => slowCommand(entry, longest)))]
       : [make('p', {class: 'quiet'}, 'No command has exceeded slowlog-log-slower-than')]);
