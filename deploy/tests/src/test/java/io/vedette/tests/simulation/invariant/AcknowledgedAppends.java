@@ -224,10 +224,16 @@ public final class AcknowledgedAppends implements SimWorkload {
   void follow(Topology committed) {
     if (topology != committed) {
       topology = committed;
-      epochs.follow(committed);
+      epochs.follow(committed, this::actsAsMaster);
       readers.forEach(DirectClient::readIfReplaced);
       readers.forEach(DirectClient::readFromSuccessor);
     }
+  }
+
+  private boolean actsAsMaster(Shard shard) {
+    SimNode node = cluster.node(shard.master());
+    return node.loadedCopies().stream().anyMatch(it -> it.shard().equals(shard.name()))
+        && !node.replication(shard.name()).isReplica();
   }
 
   void recordEpochs(SimNode node) {

@@ -5,6 +5,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.tests.simulation.server.CopyInspector;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Remembers the highest data epoch that each copy has reached. As in Raft, a new master's inherited
@@ -20,13 +21,28 @@ final class DataEpochs {
    */
   private final Map<String, Shard> promoted = new HashMap<>();
 
-  void follow(Topology topology) {
+  private final Map<Copy, Shard> lastPromotions = new HashMap<>();
+
+  /**
+   * @param actsAsMaster whether a shard's new master has that role already. One that has missed its
+   *     demotion inherits nothing
+   */
+  void follow(Topology topology, Predicate<Shard> actsAsMaster) {
     for (Shard shard : topology.shards()) {
-      promoted.merge(
-          shard.name(),
-          shard,
-          (last, next) -> last.isMaster(next.master(), next.masterIncarnation()) ? last : next);
+      Shard current = promoted.get(shard.name());
+      if (current == null || !hasSameMaster(current, shard)) {
+        Shard promotion =
+            lastPromotions.merge(
+                new Copy(shard.name(), shard.master()),
+                shard,
+                (last, next) -> hasSameMaster(last, next) && actsAsMaster.test(next) ? last : next);
+        promoted.put(shard.name(), promotion);
+      }
     }
+  }
+
+  private static boolean hasSameMaster(Shard one, Shard other) {
+    return one.isMaster(other.master(), other.masterIncarnation());
   }
 
   /** Returns the epoch in which the shard's master was promoted. */
