@@ -47,9 +47,6 @@ final class DirectiveFallbacks {
     UNSIGNED_SIZES.forEach(name -> all.put(name, Fallback.replacing("^\\d{19,20}$", "0")));
     all.put("loadmodule", Fallback.OPTIONAL_MODULE);
     all.put("rename-command", Fallback.ignoringIf(ForeignCommands::contains));
-    all.put("maxmemory-policy", Fallback.replacing("(?i)-lrm$", "-lru"));
-    // Redis 8's events for arrays, overwritten keys, changed types and hash fields.
-    all.put("notify-keyspace-events", Fallback.replacing("[aocSTIV]", ""));
     // These options have an effect only in Valkey's cluster mode.
     Fallback shutdown = Fallback.replacing("(?i)^(safe|failover)$", "default");
     all.put("shutdown-on-sigint", shutdown);

@@ -95,15 +95,11 @@ class NewerDirectivesTest {
 
   @Test
   void anUnsupportedValueIsReplacedInFilesOnly() throws Exception {
-    load("databases 1025\nproto-max-bulk-len 1gb\nmaxmemory-policy volatile-lrm");
-    load("notify-keyspace-events Exoc\nshutdown-on-sigterm nosave safe");
-    assertThat(
-            config
-                .matching(
-                    List.of("databases", "proto-*", "maxmemory-policy", "notify-*", "*-sigterm"))
-                .values())
-        .containsExactly("1024", "536870912", "volatile-lru", "xE", "nosave");
-    assertThat(config.warnings()).hasSize(5).allMatch(warning -> warning.startsWith("Using '"));
+    load("databases 1025\nproto-max-bulk-len 1gb");
+    load("shutdown-on-sigterm nosave safe");
+    assertThat(config.matching(List.of("databases", "proto-*", "*-sigterm")).values())
+        .containsExactly("1024", "536870912", "nosave");
+    assertThat(config.warnings()).hasSize(3).allMatch(warning -> warning.startsWith("Using '"));
     assertThatThrownBy(() -> config.change(List.of("proto-max-bulk-len", "1gb"), true))
         .hasMessageContaining("must be between");
   }

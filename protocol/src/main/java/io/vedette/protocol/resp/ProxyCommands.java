@@ -525,6 +525,12 @@ public final class ProxyCommands {
    */
   public static final String AWAITS_HANDOVER = "MASTERDOWN This master cannot write to its disk.";
 
+  /**
+   * The field with the {@code COUNT} option in a shard's reply to a proxy's {@code HOTKEYS GET}
+   * (since release 0.10).
+   */
+  public static final String HOT_KEY_COUNT = "count";
+
   private ProxyCommands() {}
 
   /**

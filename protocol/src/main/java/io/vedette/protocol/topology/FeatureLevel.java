@@ -29,8 +29,13 @@ public record FeatureLevel(int number) {
    */
   public static final FeatureLevel RELEASE_0_9 = new FeatureLevel(4);
 
+  /**
+   * Database-wide settings may name the LRM policies, and the classes of events from Redis 8.2 on.
+   */
+  public static final FeatureLevel RELEASE_0_10 = new FeatureLevel(5);
+
   /** The highest level that this release supports. */
-  public static final FeatureLevel SUPPORTED = RELEASE_0_9;
+  public static final FeatureLevel SUPPORTED = RELEASE_0_10;
 
   /** The highest level that the previous release supports. */
   public static final FeatureLevel PREVIOUS_RELEASE = RELEASE_0_9;
@@ -63,6 +68,7 @@ public record FeatureLevel(int number) {
       case 2 -> "0.7";
       case 3 -> "0.8";
       case 4 -> "0.9";
+      case 5 -> "0.10";
       default -> "later than " + SUPPORTED.oldestRelease();
     };
   }

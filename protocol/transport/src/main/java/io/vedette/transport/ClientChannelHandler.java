@@ -3,12 +3,13 @@ package io.vedette.transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.ChannelOutputShutdownEvent;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.vedette.offheap.PagedBytes;
@@ -37,6 +38,15 @@ import org.slf4j.Logger;
  * </ul>
  */
 public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter {
+  /**
+   * TCP_CORK by name, because an embedded server may lack the native transports. Each accepts only
+   * its own.
+   */
+  private static final List<ChannelOption<Boolean>> CORK =
+      List.of(
+          ChannelOption.valueOf("io.netty.channel.epoll.EpollChannelOption#TCP_CORK"),
+          ChannelOption.valueOf("io.netty.channel.uring.IoUringChannelOption#TCP_CORK"));
+
   /** The stored input that is handled before other clients get their turn. */
   private static final int CHUNKS_PER_TURN = 8;
 
@@ -384,8 +394,30 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
     return channel.pipeline().get(SslHandler.class) != null;
   }
 
+  /**
+   * Keeps the last reply in the kernel until the close, or a pool that has read it could reuse the
+   * connection.
+   */
+  protected final boolean tryCork() {
+    return !isEncrypted()
+        && channel instanceof SocketChannel
+        && channel.isActive()
+        && CORK.stream().anyMatch(option -> channel.config().setOption(option, true));
+  }
+
   /** Closes the channel after everything written to it has been sent. */
   protected final void flushAndClose() {
-    channel.writeAndFlush(channel.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);
+    boolean isCorked = tryCork();
+    channel
+        .writeAndFlush(channel.alloc().buffer(0))
+        .addListener(
+            _ -> {
+              if (isCorked) {
+                // A close with unread input would discard the corked reply.
+                ((SocketChannel) channel).shutdownOutput().addListener(_ -> channel.close());
+              } else {
+                channel.close();
+              }
+            });
   }
 }

@@ -8,6 +8,8 @@ import io.vedette.cli.importer.SettingsComparison.Uncopyable;
 import io.vedette.cli.importer.connection.ReconnectingClient;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +27,10 @@ final class SettingsImport {
     this.context = context;
   }
 
-  /** Copies only the users, so that a rejected rule stops the import before it loads any data. */
+  /**
+   * Copies the users and checks the settings, so that a rejection stops the import before it loads
+   * any data.
+   */
   void runBeforeData() {
     run(false);
     List<Reply> policy = context.target().call("CONFIG", "GET", "maxmemory-policy").items();
@@ -75,7 +80,10 @@ final class SettingsImport {
     boolean copies = context.options().copiesSettings();
     switch (finding) {
       case Copyable difference when copies && isDue -> copy(difference, failures);
-      case Copyable _ when copies -> reportOnce(finding, "%s; it is copied after the data");
+      case Copyable difference when copies -> {
+        reportOnce(finding, "%s; it is copied after the data");
+        check(difference, failures);
+      }
       case Copyable _ -> reportOnce(finding, "warning: %s; --copy-settings copies it");
       case Uncopyable _ when copies -> failures.add(finding.message());
       case Uncopyable _, Advisory _ -> reportOnce(finding, "warning: %s");
@@ -85,6 +93,20 @@ final class SettingsImport {
   private void reportOnce(Finding finding, String format) {
     if (reported.add(finding)) {
       context.report(format, finding.message());
+    }
+  }
+
+  /**
+   * CONFIG SET is atomic and names its first invalid value, so a second, invalid one makes it a dry
+   * run.
+   */
+  private void check(Copyable setting, List<String> failures) {
+    List<String> command = new ArrayList<>(setting.command());
+    command.addAll(List.of("maxmemory-samples", "-1"));
+    if (context.target().ask(0, List.of(command)).getFirst() instanceof Reply.Failure(String error)
+        && (error.contains("'" + setting.subject() + "'")
+            || Refusal.parse(error).is(ErrorCode.NOPERM))) {
+      failures.add(SettingsComparison.describeRejection(setting, error));
     }
   }
 

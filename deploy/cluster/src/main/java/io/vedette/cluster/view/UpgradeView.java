@@ -92,6 +92,6 @@ public record UpgradeView(
                 + (isHeld || !isRaisePending()
                     ? " is possible"
                     : " needs 'vedette upgrade hold' first")
-            : "; a rollback to a release before " + level.oldestRelease() + " is not possible");
+            : ", which needs release " + level.oldestRelease() + " or later");
   }
 }

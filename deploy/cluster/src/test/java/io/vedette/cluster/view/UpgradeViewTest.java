@@ -37,6 +37,6 @@ class UpgradeViewTest {
     FeatureLevel next = new FeatureLevel(FeatureLevel.PREVIOUS_RELEASE.number() + 1);
     UpgradeView view = new UpgradeView(next, next, false, 0, List.of(), Map.of(), false);
     assertThat(view.isRollbackPossible()).isFalse();
-    assertThat(view.summary()).endsWith("is not possible");
+    assertThat(view.summary()).endsWith(", which needs release 0.10 or later");
   }
 }

@@ -206,7 +206,7 @@ public final class InternalCommands {
     boolean[] hasEvents = {false};
     KeyspaceEvents.Filter filter =
         events.setFilter(
-            (_, _, _, _) -> {
+            (_, _, _, _, _) -> {
               hasEvents[0] = true;
               return !publishesEvents;
             });

@@ -65,7 +65,7 @@ public final class ExpiryPropagation implements ExpiryListener {
         key,
         () -> deleteFields(database, key, fields),
         () -> {
-          events.emit(EventClass.HASH, "hexpired", database, key, 0, key.length);
+          events.emit(EventClass.HASH, "hexpired", database, key, fields);
           if (all) {
             events.emit(EventClass.GENERIC, "del", database, key, 0, key.length);
           }

@@ -489,6 +489,13 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   }
 
   @Override
+  public void expectClose() {
+    if (!isMux) {
+      tryCork();
+    }
+  }
+
+  @Override
   public void abort() {
     if (isMux) {
       leaveMux();

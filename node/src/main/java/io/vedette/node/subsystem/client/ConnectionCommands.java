@@ -73,6 +73,7 @@ public final class ConnectionCommands {
 
   private static void quit(Execution x) {
     x.session().closeAfterReply(true);
+    x.session().socket().expectClose();
     x.reply().ok();
   }
 

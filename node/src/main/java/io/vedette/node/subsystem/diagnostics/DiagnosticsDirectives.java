@@ -37,7 +37,7 @@ public final class DiagnosticsDirectives {
       Directive.of(
           "latency-tracking-info-percentiles", new Percentiles(), List.of(50.0, 99.0, 99.9));
 
-  static final Directive<EventSelection> NOTIFY_KEYSPACE_EVENTS =
+  public static final Directive<EventSelection> NOTIFY_KEYSPACE_EVENTS =
       Directive.of("notify-keyspace-events", new EventSelectionType(), EventSelection.NOTHING);
 
   private DiagnosticsDirectives() {}

@@ -12,7 +12,8 @@ public final class EventSelectionType implements DirectiveType<EventSelection> {
       throws InvalidValueException {
     EventSelection selection = EventSelection.parse(arguments.getFirst());
     if (selection == null) {
-      throw new InvalidValueException("Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
+      throw new InvalidValueException(
+          "Invalid event class character. Use 'Ag$lshzxeKEtmdnocaSTIV'.");
     }
     return selection;
   }

@@ -64,7 +64,7 @@ final class HotKeyCommands {
     if (session == null) {
       x.reply().nullBulk();
     } else {
-      session.reply(x.reply());
+      session.reply(x.reply(), x.session().proxy() != null);
     }
   }
 

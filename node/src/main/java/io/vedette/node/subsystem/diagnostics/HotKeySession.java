@@ -4,6 +4,7 @@ import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Decimal;
+import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.KeyPlacement;
@@ -128,8 +129,11 @@ final class HotKeySession {
   }
 
   /** Writes the reply to {@code HOTKEYS GET}. */
-  void reply(ReplyBuffer out) {
+  void reply(ReplyBuffer out, boolean isForProxy) {
     Map<String, Long> totals = totals();
+    if (isForProxy) {
+      totals.put(ProxyCommands.HOT_KEY_COUNT, (long) options.count());
+    }
     out.array(1);
     out.map(3 + totals.size() + (options.tracksCpu() ? 1 : 0) + (options.tracksNet() ? 1 : 0));
     field(out, "tracking-active", isActive() ? 1 : 0);

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class MemorySubsystem implements Subsystem {
   private static final Directive<Long> MAXMEMORY =
       Directive.memory("maxmemory", 0, 0, Long.MAX_VALUE);
-  private static final Directive<EvictionPolicy> POLICY =
+  public static final Directive<EvictionPolicy> POLICY =
       Directive.choice("maxmemory-policy", EvictionPolicy.NOEVICTION);
   private static final Directive<Integer> SAMPLES =
       Directive.integer("maxmemory-samples", 5, 1, 64);

@@ -84,6 +84,9 @@ public interface ClientSocket {
   /** Closes the connection after pending output has been sent. */
   void close();
 
+  /** Announces that {@link #close} follows the next reply. */
+  default void expectClose() {}
+
   /** Closes the connection at once, for example because the peer has stopped reading. */
   void abort();
 }

@@ -17,8 +17,11 @@ import io.vedette.store.keyspace.table.Entry;
 import io.vedette.store.keyspace.table.ValueKind;
 import io.vedette.store.keyspace.value.PackedLimits;
 import io.vedette.store.keyspace.value.Value;
+import io.vedette.store.keyspace.value.ValueType;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -56,6 +59,10 @@ public final class Execution {
   private boolean scripted;
 
   private long frozenMicros;
+
+  /** See {@link #addSubkey}; null if there are none. */
+  private List<byte[]> subkeys;
+
   private KeyspaceEvents events = KeyspaceEvents.disabled();
 
   public Execution(
@@ -83,6 +90,7 @@ public final class Execution {
     replicated = false;
     spansShards = false;
     waiting = null;
+    subkeys = null;
     reply.setWorkingBytes(0);
     if (ownEffects) {
       effects.clear();
@@ -335,7 +343,9 @@ public final class Execution {
    */
   public void store(int argument, Value value, EventClass ofClass, String event) {
     if (value.elements() > 0) {
+      ValueType before = typeBeforeReplacing(db(), argument);
       db().putValue(bytes(), offset(argument), length(argument), value, Database.NO_EXPIRY);
+      notifyReplaced(before, value.type(), db(), argument);
       markChanged();
       notify(ofClass, event, argument);
     } else if (db().delete(bytes(), offset(argument), length(argument))) {
@@ -457,8 +467,46 @@ public final class Execution {
   /** Emits a keyspace notification for any database and a key given as a range of an array. */
   public void notify(
       EventClass ofClass, String event, int database, byte[] bytes, int offset, int length) {
-    if (!keyspace.migration().hides(bytes, offset, length)) {
+    List<byte[]> fields = subkeys;
+    subkeys = null;
+    if (keyspace.migration().hides(bytes, offset, length)) {
+      return;
+    }
+    if (fields == null) {
       events.emit(ofClass, event, database, bytes, offset, length);
+    } else {
+      events.emit(
+          ofClass, event, database, Arrays.copyOfRange(bytes, offset, offset + length), fields);
+    }
+  }
+
+  /** Names the field in an argument as a subject of the hash's next event. */
+  public void addSubkey(int argument) {
+    if (events.wantsSubkeys()) {
+      subkeys = subkeys == null ? new ArrayList<>() : subkeys;
+      subkeys.add(copy(argument));
+    }
+  }
+
+  /**
+   * Returns the type of a key that is about to be replaced; null if it is missing or no event needs
+   * it.
+   */
+  public ValueType typeBeforeReplacing(Database db, int key) {
+    boolean isWanted =
+        events.wants(EventClass.OVERWRITTEN) || events.wants(EventClass.TYPE_CHANGED);
+    Object entry = isWanted ? db.peek(bytes(), offset(key), length(key)) : null;
+    return entry == null ? null : Entry.type(entry);
+  }
+
+  /** Emits the events for a replaced key, given the result of {@link #typeBeforeReplacing}. */
+  public void notifyReplaced(ValueType before, ValueType after, Database db, int key) {
+    if (before != null) {
+      notify(EventClass.OVERWRITTEN, "overwritten", db.index(), bytes(), offset(key), length(key));
+      if (after != before) {
+        notify(
+            EventClass.TYPE_CHANGED, "type_changed", db.index(), bytes(), offset(key), length(key));
+      }
     }
   }
 

@@ -185,6 +185,13 @@ public final class OrderedSocket implements ClientSocket {
   }
 
   @Override
+  public void expectClose() {
+    if (!isHolding()) {
+      connection.expectClose();
+    }
+  }
+
+  @Override
   public void abort() {
     if (waiting != null) {
       waiting.clear();

@@ -14,7 +14,7 @@ import java.util.function.IntPredicate;
  * @param namesOnly whether to omit the values of HSCAN or the scores of ZSCAN
  */
 public record ScanOptions(long count, byte[] pattern, String type, boolean namesOnly) {
-  private static final int DEFAULT_COUNT = 10;
+  public static final int DEFAULT_COUNT = 10;
 
   /**
    * Parses a cursor like C's {@code strtoul}: it ends at a zero byte, empty text is 0, and a minus

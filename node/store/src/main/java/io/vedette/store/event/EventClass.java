@@ -20,10 +20,17 @@ public enum EventClass {
   /** Events of module types. Vedette emits none, but the {@code A} flag includes this class. */
   MODULE('d'),
 
-  /** A new key was created. The {@code A} flag does not include this class. */
+  /**
+   * Events of arrays, a type that Vedette lacks. This class and the following ones are not part of
+   * the {@code A} flag.
+   */
+  ARRAY('a'),
   NEW('n'),
+  /** A command replaced a key's whole value. */
+  OVERWRITTEN('o'),
+  TYPE_CHANGED('c'),
 
-  /** A command read a missing key. The {@code A} flag does not include this class. */
+  /** A command read a missing key. */
   KEY_MISS('m');
 
   private final char letter;

@@ -1,46 +1,36 @@
 package io.vedette.store.event;
 
+import java.util.stream.Stream;
+
 /**
  * The value of {@code notify-keyspace-events}.
  *
  * @param classes the bits of the enabled {@link EventClass}es
- * @param keyspace whether {@code __keyspace@} messages are sent, whose channel is the key
- * @param keyevent whether {@code __keyevent@} messages are sent, whose channel is the event
+ * @param channels the letters of the enabled {@link EventChannel}s, in their order
  */
-public record EventSelection(int classes, boolean keyspace, boolean keyevent) {
+public record EventSelection(int classes, String channels) {
   /** Redis's default, which disables all notifications. */
-  public static final EventSelection NOTHING = new EventSelection(0, false, false);
+  public static final EventSelection NOTHING = new EventSelection(0, "");
 
-  private static final int ALL = allClasses();
-
-  private static int allClasses() {
-    int all = 0;
-    for (EventClass one : EventClass.values()) {
-      all |= one == EventClass.NEW || one == EventClass.KEY_MISS ? 0 : one.bit();
-    }
-    return all;
-  }
+  private static final int ALL = EventClass.ARRAY.bit() - 1;
 
   /** Parses the flag letters; returns null if one is unknown. */
   public static EventSelection parse(String letters) {
-    int classes = 0;
-    boolean keyspace = false;
-    boolean keyevent = false;
-    for (char letter : letters.toCharArray()) {
-      switch (letter) {
-        case 'A' -> classes |= ALL;
-        case 'K' -> keyspace = true;
-        case 'E' -> keyevent = true;
-        default -> {
-          int bit = bit(letter);
-          if (bit == 0) {
-            return null;
-          }
-          classes |= bit;
-        }
+    StringBuilder channels = new StringBuilder();
+    for (EventChannel channel : EventChannel.values()) {
+      if (letters.indexOf(channel.letter) >= 0) {
+        channels.append(channel.letter);
       }
     }
-    return new EventSelection(classes, keyspace, keyevent);
+    int classes = 0;
+    for (char letter : letters.toCharArray()) {
+      int bits = letter == 'A' ? ALL : bit(letter);
+      if (bits == 0 && channels.indexOf(String.valueOf(letter)) < 0) {
+        return null;
+      }
+      classes |= bits;
+    }
+    return new EventSelection(classes, channels.toString());
   }
 
   private static int bit(char letter) {
@@ -53,7 +43,8 @@ public record EventSelection(int classes, boolean keyspace, boolean keyevent) {
   }
 
   /**
-   * Returns the flag letters as Redis formats them, which omits {@code n} if there is {@code A}.
+   * Returns the flag letters as Redis formats them, which omits {@code a}, {@code n}, {@code o} and
+   * {@code c} if there is {@code A}.
    */
   public String letters() {
     StringBuilder letters = new StringBuilder();
@@ -66,16 +57,26 @@ public record EventSelection(int classes, boolean keyspace, boolean keyevent) {
         }
       }
     }
-    if (keyspace) {
-      letters.append('K');
-    }
-    if (keyevent) {
-      letters.append('E');
-    }
-    if ((classes & EventClass.KEY_MISS.bit()) != 0) {
-      letters.append('m');
-    }
-    return letters.toString();
+    String miss = (classes & EventClass.KEY_MISS.bit()) != 0 ? "m" : "";
+    return letters + channels.replaceFirst("^K?E?", "$0" + miss);
+  }
+
+  boolean has(EventChannel channel) {
+    return channels.indexOf(channel.letter) >= 0;
+  }
+
+  boolean hasSubkeys() {
+    return Stream.of(EventChannel.values()).anyMatch(it -> it.hasSubkeys() && has(it));
+  }
+
+  /** Whether it has a letter that Redis 7, and Vedette before 0.10, refuse. */
+  public boolean isNewerThanRedis7() {
+    return hasSubkeys()
+        || (classes
+                & (EventClass.ARRAY.bit()
+                    | EventClass.OVERWRITTEN.bit()
+                    | EventClass.TYPE_CHANGED.bit()))
+            != 0;
   }
 
   /** Whether notifications for new keys or key misses are enabled. */
@@ -85,6 +86,6 @@ public record EventSelection(int classes, boolean keyspace, boolean keyevent) {
 
   /** Returns the bits of the classes for which notifications are published. */
   int enabledClasses() {
-    return keyspace || keyevent ? classes : 0;
+    return channels.isEmpty() ? 0 : classes;
   }
 }

@@ -3,6 +3,8 @@ package io.vedette.store.event;
 import io.vedette.store.keyspace.listener.KeyListener;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Publishes keyspace events as Pub/Sub messages. While notifications are disabled, an event costs
@@ -20,7 +22,8 @@ public final class KeyspaceEvents implements KeyListener {
 
   /** Intercepts events that this shard must not publish, such as those for another shard's keys. */
   public interface Filter {
-    boolean intercepts(EventClass ofClass, String event, int database, byte[] key);
+    boolean intercepts(
+        EventClass ofClass, String event, int database, byte[] key, List<byte[]> subkeys);
   }
 
   private static final Publisher NO_OP =
@@ -39,6 +42,7 @@ public final class KeyspaceEvents implements KeyListener {
   private Publisher publisher;
   private EventSelection selection = EventSelection.NOTHING;
   private int enabledClasses;
+  private boolean wantsSubkeys;
   private Filter filter;
 
   /** No events are published until {@link #select} is called. */
@@ -59,6 +63,7 @@ public final class KeyspaceEvents implements KeyListener {
   public void select(EventSelection selection) {
     this.selection = selection;
     enabledClasses = selection.enabledClasses();
+    wantsSubkeys = selection.hasSubkeys() && wants(EventClass.HASH);
   }
 
   /** Sets the filter, or none for null, and returns the previous one. */
@@ -73,33 +78,60 @@ public final class KeyspaceEvents implements KeyListener {
     return (enabledClasses & ofClass.bit()) != 0;
   }
 
+  /** Whether the events of hashes name their fields. */
+  public boolean wantsSubkeys() {
+    return wantsSubkeys;
+  }
+
   /** Publishes an event if its class is enabled. */
   public void emit(
       EventClass ofClass, String event, int database, byte[] bytes, int offset, int length) {
     if (wants(ofClass) && (filter != null || publisher.hasListeners())) {
-      byte[] key = Arrays.copyOfRange(bytes, offset, offset + length);
-      if (filter == null || !filter.intercepts(ofClass, event, database, key)) {
-        publish(event, database, key);
-      }
+      emit(ofClass, event, database, Arrays.copyOfRange(bytes, offset, offset + length), List.of());
+    }
+  }
+
+  /** Publishes an event that concerns some fields of a key, if its class is enabled. */
+  public void emit(
+      EventClass ofClass, String event, int database, byte[] key, List<byte[]> subkeys) {
+    if (wants(ofClass)
+        && (filter == null
+            ? publisher.hasListeners()
+            : !filter.intercepts(ofClass, event, database, key, subkeys))) {
+      publish(event, database, key, subkeys);
     }
   }
 
   /** Publishes an event regardless of its class. */
-  public void publish(String event, int database, byte[] key) {
-    byte[] name = event.getBytes(StandardCharsets.US_ASCII);
-    if (selection.keyspace()) {
-      publisher.publish(channel("__keyspace@", database, key), name);
+  public void publish(String event, int database, byte[] keyBytes, List<byte[]> subkeys) {
+    String key = text(keyBytes);
+    publish(EventChannel.KEYSPACE, database, key, event);
+    publish(EventChannel.KEYEVENT, database, event, key);
+    if (!wantsSubkeys || subkeys.isEmpty() || !publisher.hasListeners()) {
+      return;
     }
-    if (selection.keyevent()) {
-      publisher.publish(channel("__keyevent@", database, name), key);
+    String list =
+        subkeys.stream().map(it -> it.length + ":" + text(it)).collect(Collectors.joining(","));
+    publish(EventChannel.SUBKEYSPACE, database, key, event + "|" + list);
+    publish(EventChannel.SUBKEYEVENT, database, event, key.length() + ":" + key + "|" + list);
+    // A line feed separates the key from the subkey.
+    if (selection.has(EventChannel.SUBKEYSPACEITEM) && key.indexOf('\n') < 0) {
+      subkeys.forEach(
+          it -> publish(EventChannel.SUBKEYSPACEITEM, database, key + "\n" + text(it), event));
+    }
+    publish(EventChannel.SUBKEYSPACEEVENT, database, event + "|" + key, list);
+  }
+
+  private void publish(EventChannel channel, int database, String suffix, String payload) {
+    if (selection.has(channel)) {
+      publisher.publish(
+          channel.nameFor(database, suffix).getBytes(StandardCharsets.ISO_8859_1),
+          payload.getBytes(StandardCharsets.ISO_8859_1));
     }
   }
 
-  private static byte[] channel(String prefix, int database, byte[] rest) {
-    byte[] head = (prefix + database + "__:").getBytes(StandardCharsets.US_ASCII);
-    byte[] channel = Arrays.copyOf(head, head.length + rest.length);
-    System.arraycopy(rest, 0, channel, head.length, rest.length);
-    return channel;
+  private static String text(byte[] bytes) {
+    return new String(bytes, StandardCharsets.ISO_8859_1);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.table.Entry;
+import io.vedette.store.keyspace.value.ValueType;
 import java.util.Arrays;
 
 /** Implements the commands that move or copy a value to another key or database. */
@@ -44,6 +45,7 @@ final class MoveCommands {
       x.reply().integer(0);
       return;
     }
+    ValueType before = x.typeBeforeReplacing(target, TARGET);
     if (replace) {
       target.delete(x.bytes(), x.offset(TARGET), x.length(TARGET));
     }
@@ -51,6 +53,7 @@ final class MoveCommands {
         source, x.bytes(), x.offset(TARGET), x.length(TARGET), Entry.expiresAtMs(source));
     x.markChanged();
     notify(x, "copy_to", database, TARGET);
+    x.notifyReplaced(before, Entry.type(source), target, TARGET);
     x.reply().integer(1);
   }
 
@@ -98,12 +101,14 @@ final class MoveCommands {
   }
 
   private static void rename(Execution x, Database db) {
+    ValueType before = x.typeBeforeReplacing(db, TARGET);
     Object removed = db.remove(x.bytes(), x.offset(SOURCE), x.length(SOURCE));
     db.delete(x.bytes(), x.offset(TARGET), x.length(TARGET));
     db.putMoved(removed, x.bytes(), x.offset(TARGET), x.length(TARGET), Entry.expiresAtMs(removed));
     x.markChanged();
     x.notify(EventClass.GENERIC, "rename_from", SOURCE);
     x.notify(EventClass.GENERIC, "rename_to", TARGET);
+    x.notifyReplaced(before, Entry.type(removed), db, TARGET);
   }
 
   private static void notify(Execution x, String event, int database, int key) {

@@ -191,7 +191,10 @@ public final class Database {
     if ((options & WRITE) != 0) {
       table.beforeChange(segment, slot);
     }
-    if ((options & RECORD_ACCESS) != 0 && keyspace.recordsAccess()) {
+    if ((options & RECORD_ACCESS) != 0
+        && (keyspace.accessClock().ignoresReads()
+            ? (options & WRITE) != 0
+            : keyspace.recordsAccess())) {
       segment.recordAccess(slot, keyspace.accessClock());
     }
     return (options & IN_BUFFER) != 0 ? segment.entryInBuffer(slot) : segment.entry(slot);

@@ -26,7 +26,13 @@ final class S3Bucket {
   private static final long MAX_BACKOFF_MS = 10_000;
   private static final Set<Integer> RETRIED_STATUSES = Set.of(408, 429, 500, 502, 503, 504);
   private static final Set<String> RETRIED_CODES =
-      Set.of("RequestTimeout", "InternalError", "SlowDown");
+      Set.of(
+          "RequestTimeout",
+          "InternalError",
+          "SlowDown",
+          "OperationAborted",
+          "ConditionalRequestConflict",
+          "IDPCommunicationError");
   private static final Pattern FULL =
       Pattern.compile("(?i)HTTP 507|quota ?exceeded|storage cap exceeded");
 
@@ -123,7 +129,9 @@ final class S3Bucket {
 
   private static boolean isTransient(Throwable failure) {
     if (failure instanceof AwsServiceException reply) {
-      return RETRIED_STATUSES.contains(reply.statusCode()) || RETRIED_CODES.contains(codeOf(reply));
+      return reply.isThrottlingException()
+          || RETRIED_STATUSES.contains(reply.statusCode())
+          || RETRIED_CODES.contains(codeOf(reply));
     }
     return failure instanceof IOException || failure != null && isTransient(failure.getCause());
   }

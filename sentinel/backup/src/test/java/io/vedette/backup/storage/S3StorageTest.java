@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the failures that a real server does not produce on demand. */
@@ -186,6 +187,22 @@ class S3StorageTest {
         .asString(StandardCharsets.US_ASCII)
         .isEqualTo("abcdef");
     assertThat(log).singleElement().asString().contains("retrying", "SlowDown");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"409, OperationAborted", "400, Throttling"})
+  void aConflictAndThrottlingAreRetried(int status, String code) throws IOException {
+    BackupStorage storage =
+        storage(
+            exchange -> {
+              if (requests.size() == 1) {
+                reply(exchange, status, "<Error><Code>" + code + "</Code></Error>");
+              } else {
+                reply(exchange, 200, "");
+              }
+            });
+    storage.write("file", new byte[1]);
+    assertThat(requests).hasSize(2);
   }
 
   @Test

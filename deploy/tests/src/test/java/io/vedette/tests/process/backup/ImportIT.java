@@ -46,6 +46,30 @@ class ImportIT {
   }
 
   @Test
+  void aSettingThatTheTargetRefusesStopsTheImportBeforeTheData() throws Exception {
+    try (RealRedis source =
+            RealRedis.startReference("import-newer", "--maxmemory-policy", "allkeys-lrm");
+        TestServer target =
+            TestServer.start(
+                "import-restricted", "--user", "default on nopass ~* &* +@all -config|set")) {
+      Servers.call(source.address(), "SET", "k", "v");
+      ExternalProgram.Output output =
+          Launcher.ofCheckout()
+              .run(
+                  WAIT_TIMEOUT,
+                  List.of(
+                      "import",
+                      "--from",
+                      "redis://" + source.address(),
+                      "--to",
+                      target.address().toString(),
+                      "--copy-settings"));
+      assertThat(output.text()).contains("the target rejected maxmemory-policy");
+      assertThat(Servers.call(target.address(), "EXISTS", "k")).isEqualTo(new Reply.Number(0));
+    }
+  }
+
+  @Test
   void writersCutOverAndTheSourceCanReplicateFromTheTarget() throws Exception {
     try (RealRedis redis = RealRedis.start("import-source");
         TestServer server = TestServer.start("import-target");

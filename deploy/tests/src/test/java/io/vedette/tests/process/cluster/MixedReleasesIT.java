@@ -70,6 +70,8 @@ class MixedReleasesIT {
       awaitRelease(Release.VERSION);
       assertThat(Servers.info(cluster.proxy(), "server")).containsEntry("redis_version", "8.6.2");
 
+      assertThat(setNewPolicy()).contains("needs feature level 5");
+
       List<Running> oneOfEachRole = List.of(sentinel(0), cluster.nodeOfMaster(0), proxy());
       oneOfEachRole.forEach(process -> replace(process, earlier));
       write("one process of each role rolled back");
@@ -79,12 +81,11 @@ class MixedReleasesIT {
           master.member().equals(oneOfEachRole.get(1).member()) ? earlier : current);
       oneOfEachRole.forEach(process -> replace(process, current));
 
-      assertThat(upgrade("finish")).contains("feature level 4; a rollback to 0.9 is possible");
+      assertThat(upgrade("finish")).contains("feature level 5, which needs release 0.10");
       assertThat(statusJson())
-          .contains("\"featureLevel\":4,\"upgradeHeld\":false,\"rollbackPossible\":true");
-      // Both releases have the same feature level, so a rollback stays possible.
-      List.of(sentinel(2), otherNode(cluster.nodeOfMaster(0)))
-          .forEach(process -> replace(process, earlier));
+          .contains("\"featureLevel\":5,\"upgradeHeld\":false,\"rollbackPossible\":false");
+      await().atMost(WAIT_TIMEOUT).until(() -> setNewPolicy().equals("OK"));
+      assertEarlierReleaseIsRefused();
       writer.interrupt();
       writer.join();
       assertThat(continuous).hasSizeGreaterThan(WRITES);
@@ -116,6 +117,43 @@ class MixedReleasesIT {
     replace(sentinel(2), current);
     replace(cluster.nodeOfMaster(0), current);
     write("everything replaced");
+  }
+
+  /** A sentinel cannot open its journal, and a node gets no topology. Both keep their files. */
+  private void assertEarlierReleaseIsRefused() {
+    Running sentinel = sentinel(2);
+    Running node = otherNode(cluster.nodeOfMaster(0));
+    for (Running process : List.of(sentinel, node)) {
+      stop(process);
+      cluster.restart(process, earlier);
+    }
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .untilAsserted(
+            () -> {
+              assertThat(sentinel(2).id().isAlive()).isFalse();
+              assertThat(log(sentinel)).content().contains("needs feature level 5");
+              assertThat(log(node)).content().contains("needs feature level 5");
+              assertThat(cluster.view().missing())
+                  .anyMatch(
+                      line ->
+                          line.startsWith(
+                              node.member().name()
+                                  + " runs release "
+                                  + EarlierRelease.VERSION
+                                  + ", which does not support"));
+            });
+    cluster.restart(sentinel, current);
+    replace(node, current);
+  }
+
+  private String setNewPolicy() throws IOException {
+    return Servers.call(cluster.proxy(), "CONFIG", "SET", "maxmemory-policy", "volatile-lrm")
+        .text();
+  }
+
+  private Path log(Running process) {
+    return process.member().logFile(cluster.cluster().dir());
   }
 
   private String statusJson() {

@@ -38,6 +38,7 @@ public final class LoopSubscribers {
   private static final long OPTIONAL_WAIT_MS = 250;
 
   private static final byte[] NOTIFICATION_PREFIX = ReplyBytes.ascii("__key");
+  private static final byte[] SUBKEY_PREFIX = ReplyBytes.ascii("__subkey");
 
   private final ProxyCore core;
   private final SubscriberIndex<ProxySession> index = new SubscriberIndex<>();
@@ -111,6 +112,7 @@ public final class LoopSubscribers {
       // During a reshard, the channel's slot may have moved before this proxy learns of it.
       case CHANNEL ->
           ReplyBytes.startsWith(NOTIFICATION_PREFIX, name, 0, name.length)
+              || ReplyBytes.startsWith(SUBKEY_PREFIX, name, 0, name.length)
               || !core.routing().topology().moves().isEmpty();
       case SHARD_CHANNEL -> false;
     };

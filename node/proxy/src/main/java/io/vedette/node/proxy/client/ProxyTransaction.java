@@ -5,6 +5,7 @@ import io.vedette.node.proxy.sample.KeySampler;
 import io.vedette.node.proxy.script.ScriptScope;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
+import io.vedette.node.proxy.upstream.codec.ShardError;
 import io.vedette.node.proxy.upstream.queue.CommandEffect;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
@@ -159,6 +160,18 @@ public final class ProxyTransaction {
     hasQueueError |= open;
     queued.clear();
     session.error(error);
+  }
+
+  /**
+   * Like {@link #refuse(String)}. As in Redis, a refused EXEC ends the transaction and the watches.
+   */
+  public void refuse(CommandSpec spec, String error) {
+    if (spec.name().equals("exec")) {
+      reset();
+      session.error(ShardError.EXEC_REFUSED_PREFIX + error.replaceFirst("^ERR ", ""));
+    } else {
+      refuse(error);
+    }
   }
 
   /** Resolves the shard again if slots have moved since the last command. */

@@ -32,13 +32,12 @@ final class DiagnosticsGathers {
     private record Timed(long time, byte[] entry) {}
 
     private final List<Timed> entries = new ArrayList<>();
-    private final Comparator<Timed> order;
+    private final boolean latestFirst;
     private final long maximum;
 
     ByTime(ProxyCore core, PendingCommand place, int parts, boolean latestFirst, long maximum) {
       super(core, place, parts);
-      Comparator<Timed> ascending = Comparator.comparingLong(Timed::time);
-      this.order = latestFirst ? ascending.reversed() : ascending;
+      this.latestFirst = latestFirst;
       this.maximum = maximum;
     }
 
@@ -68,10 +67,11 @@ final class DiagnosticsGathers {
 
     @Override
     final void finish(ReplyBuffer out) {
-      entries.sort(order);
+      entries.sort(Comparator.comparingLong(Timed::time).reversed());
       int shown = (int) Math.min(maximum, entries.size());
       out.array(shown);
-      entries.subList(0, shown).forEach(timed -> out.raw(timed.entry()));
+      List<Timed> latest = entries.subList(0, shown);
+      (latestFirst ? latest : latest.reversed()).forEach(timed -> out.raw(timed.entry()));
     }
   }
 
@@ -122,10 +122,12 @@ final class DiagnosticsGathers {
     }
   }
 
-  /** Merges LATENCY HISTORY, keeping all samples of the event. */
+  /** Merges LATENCY HISTORY, keeping as many samples as one server does. */
   static final class Samples extends ByTime {
+    private static final int MAX_SAMPLES = 160;
+
     Samples(ProxyCore core, PendingCommand place, int parts) {
-      super(core, place, parts, false, Long.MAX_VALUE);
+      super(core, place, parts, false, MAX_SAMPLES);
     }
 
     @Override

@@ -92,6 +92,9 @@ abstract class Gather implements ReplyCollector {
       place.answer(error);
       return;
     }
+    if (tryRequestMore()) {
+      return;
+    }
     ReplyBuffer out = core.scratch();
     out.protocol(place.client().protocol());
     out.reserve((int) partBytes);
@@ -103,6 +106,16 @@ abstract class Gather implements ReplyCollector {
   /** The merged reply is a second copy. Half of it fits into the heap that is kept for input. */
   private boolean hasHeapToMerge() {
     return partBytes <= ReplyBuffer.MAX_ARRAY_BYTES && core.ledger().hasHeapFor(partBytes * 3 / 2);
+  }
+
+  /** Called when all replies have arrived. Returns whether it has sent a {@link #furtherPart}. */
+  boolean tryRequestMore() {
+    return false;
+  }
+
+  final PendingCommand furtherPart(PendingCommand.Kind kind, int db) {
+    missing++;
+    return part(0, kind, db);
   }
 
   /** Whether this error is merged like a normal reply instead of failing the command. */

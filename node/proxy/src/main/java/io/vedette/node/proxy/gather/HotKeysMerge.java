@@ -3,6 +3,7 @@ package io.vedette.node.proxy.gather;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
+import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;
 import io.vedette.protocol.resp.RespArrayBuilder;
@@ -17,6 +18,7 @@ final class HotKeysMerge extends Gather {
   private static final String SLOTS = "selected-slots";
   private static final Set<String> NOT_SUMMED =
       Set.of(
+          ProxyCommands.HOT_KEY_COUNT,
           "tracking-active",
           "sample-ratio",
           "collection-start-time-unix-ms",
@@ -70,6 +72,7 @@ final class HotKeysMerge extends Gather {
       out.nullBulk();
       return;
     }
+    fields.remove(ProxyCommands.HOT_KEY_COUNT);
     out.array(1);
     out.map(fields.size());
     for (String field : fields) {
@@ -84,10 +87,15 @@ final class HotKeysMerge extends Gather {
     }
   }
 
-  private static void writeKeys(Map<String, Long> keys, ReplyBuffer out) {
-    out.array(2 * keys.size());
+  private void writeKeys(Map<String, Long> keys, ReplyBuffer out) {
+    int count =
+        (int)
+            Math.min(
+                keys.size(), numbers.getOrDefault(ProxyCommands.HOT_KEY_COUNT, Long.MAX_VALUE));
+    out.array(2 * count);
     keys.entrySet().stream()
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+        .limit(count)
         .forEach(
             each -> {
               out.bulk(RespArrayBuilder.bytes(each.getKey()));

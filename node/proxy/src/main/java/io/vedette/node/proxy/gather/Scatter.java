@@ -311,17 +311,17 @@ public final class Scatter {
     }
     // A made-up cursor may go to any shard, which also validates the options.
     int shard = ClusterCursor.shard(cursor) % core.routing().shards();
-    ReplyBuffer request = core.request();
-    int arguments = batch.argumentCount(command);
-    request.array(arguments);
-    copy(request, batch, command, 0);
-    request.bulk(Long.toUnsignedString(ClusterCursor.inShard(cursor)));
-    for (int i = 2; i < arguments; i++) {
-      copy(request, batch, command, i);
+    List<byte[]> arguments = new ArrayList<>();
+    for (int i = 0; i < batch.argumentCount(command); i++) {
+      arguments.add(batch.copy(command, i, Integer.MAX_VALUE));
     }
-    PendingCommand place = session.begin(Kind.READ, request.size());
-    Gather gather = new ScanStep(core, place, shard, core.routing().shards(), counter);
-    add(session, gather.part(0, Kind.READ, session.db()), shard, request);
+    PendingCommand place = session.begin(Kind.READ, batch.commandBytes(command));
+    boolean mayContinue = shard + 1 < core.routing().shards();
+    new ScanStep(core, session, place, arguments, shard, counter)
+        .request(ClusterCursor.inShard(cursor));
+    if (mayContinue) {
+      session.pauseUntilAnswered();
+    }
   }
 
   /** Pauses a client until the shards have applied its cross-shard writes. */

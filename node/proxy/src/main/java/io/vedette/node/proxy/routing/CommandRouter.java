@@ -101,11 +101,11 @@ public final class CommandRouter implements CommandDispatch {
     ProxyClientInfo info = session.info();
     info.setLastCommand(spec.name());
     if (!spec.accepts(batch.argumentCount(command))) {
-      session.transaction.refuse(CommandErrors.wrongArity(spec));
+      session.transaction.refuse(spec, CommandErrors.wrongArity(spec));
       return true;
     }
     if (session.info().mustLogIn() && !spec.has(CommandFlag.NO_AUTH)) {
-      session.transaction.refuse("NOAUTH Authentication required.");
+      session.transaction.refuse(spec, "NOAUTH Authentication required.");
       return true;
     }
     if (!spec.has(CommandFlag.NO_AUTH)) {
@@ -115,7 +115,7 @@ public final class CommandRouter implements CommandDispatch {
       }
       Refusal refusal = local.users().refusal(session.info(), spec, batch, command);
       if (refusal != null) {
-        session.transaction.refuse(refusal.reply());
+        session.transaction.refuse(spec, refusal.reply());
         return true;
       }
     }

@@ -245,10 +245,10 @@ class ScatterTest {
     assertThat(proxy.link(0).received()).isEqualTo("SCAN 0 COUNT 2");
     proxy.link(0).reply("*2|$1|5|*1|$1|a");
     assertThat(client.replies()).isEqualTo("*2|$4|5120|*1|$1|a");
-    client.send("SCAN 5120");
-    assertThat(proxy.link(0).received()).isEqualTo("SCAN 5");
-    proxy.link(0).reply("*2|$1|0|*0");
-    assertThat(client.replies()).isEqualTo("*2|$1|1|*0");
+    client.send("SCAN 5120 COUNT 1");
+    assertThat(proxy.link(0).received()).isEqualTo("SCAN 5 COUNT 1");
+    proxy.link(0).reply("*2|$1|0|*1|$1|b");
+    assertThat(client.replies()).isEqualTo("*2|$1|1|*1|$1|b");
     client.send("SCAN 1");
     proxy.accept();
     assertThat(proxy.link(1).received()).isEqualTo("SCAN 0");
@@ -256,6 +256,32 @@ class ScatterTest {
     assertThat(client.replies()).isEqualTo("*2|$1|0|*1|$1|z");
     client.send("SCAN x");
     assertThat(client.replies()).isEqualTo("-ERR invalid cursor");
+  }
+
+  @Test
+  void scanUsesTheRestOfItsCountOnTheNextShardBeforeLaterCommandsRun() {
+    client.send("SCAN 0 COUNT 5", "SET foo 1");
+    proxy.accept();
+    assertThat(proxy.links).hasSize(1);
+    assertThat(proxy.link(0).received()).isEqualTo("SCAN 0 COUNT 5");
+    proxy.link(0).reply("*2|$1|0|*2|$1|a|$1|b");
+    proxy.accept();
+    assertThat(proxy.link(1).received()).isEqualTo("SCAN 0 COUNT 5 COUNT 3");
+    proxy.link(1).reply("*2|$1|0|*1|$1|z");
+    assertThat(client.replies()).isEqualTo("*2|$1|0|*3|$1|a|$1|b|$1|z");
+    assertThat(proxy.link(1).received()).isEqualTo("SET foo 1");
+  }
+
+  @Test
+  void scanKeepsItsKeysIfTheNextShardFails() {
+    client.send("SCAN 0");
+    proxy.accept();
+    proxy.link(0).received();
+    proxy.link(0).reply("*2|$1|0|*1|$1|a");
+    proxy.accept();
+    proxy.link(1).received();
+    proxy.link(1).reply("-BUSY script");
+    assertThat(client.replies()).isEqualTo("*2|$1|1|*1|$1|a");
   }
 
   @Test

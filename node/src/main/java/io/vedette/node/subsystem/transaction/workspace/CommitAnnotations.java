@@ -5,7 +5,9 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.store.transaction.Operation;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Operations of a commit that are not commands. They are encoded as effects with names that are in
@@ -24,9 +26,10 @@ public final class CommitAnnotations {
   }
 
   /** Returns the operation that publishes a keyspace event on the key's own shard. */
-  static Operation event(String event, int database, byte[] key) {
-    return new Operation(
-        true, database, new RespArrayBuilder().add(EVENT).add(event).add(key).toBytes());
+  static Operation event(String event, int database, byte[] key, List<byte[]> subkeys) {
+    RespArrayBuilder words = new RespArrayBuilder().add(EVENT).add(event).add(key);
+    subkeys.forEach(words::add);
+    return new Operation(true, database, words.toBytes());
   }
 
   /** Marks an effect whose keyspace events the participant publishes as it applies the effect. */
@@ -56,7 +59,15 @@ public final class CommitAnnotations {
     RespArrayBuilder.Reader words = RespArrayBuilder.Reader.of(operation.commands());
     switch (words.text()) {
       case TIME -> copy.keyspace().advanceTo(words.number());
-      case EVENT -> copy.events().publish(words.text(), operation.database(), words.word());
+      case EVENT -> {
+        String event = words.text();
+        byte[] key = words.word();
+        List<byte[]> subkeys = new ArrayList<>();
+        while (words.hasNextElement()) {
+          subkeys.add(words.word());
+        }
+        copy.events().publish(event, operation.database(), key, subkeys);
+      }
       default -> {
         // Ignore an unknown annotation, which comes from a later release.
       }

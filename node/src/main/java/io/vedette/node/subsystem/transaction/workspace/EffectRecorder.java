@@ -51,7 +51,7 @@ final class EffectRecorder implements ExpiryListener, KeyspaceEvents.Filter, Acc
   public void onExpired(int database, byte[] key) {
     String name = committed.lazyFree().expired ? "UNLINK" : "DEL";
     add(key, database, new RespArrayBuilder().add(name).add(key));
-    addEvent(EventClass.EXPIRED, "expired", database, key);
+    addEvent(EventClass.EXPIRED, "expired", database, key, List.of());
   }
 
   @Override
@@ -59,9 +59,9 @@ final class EffectRecorder implements ExpiryListener, KeyspaceEvents.Filter, Acc
     RespArrayBuilder words = new RespArrayBuilder().add(fields.isEmpty() ? "DEL" : "HDEL").add(key);
     fields.forEach(words::add);
     add(key, database, words);
-    addEvent(EventClass.HASH, "hexpired", database, key);
+    addEvent(EventClass.HASH, "hexpired", database, key, fields);
     if (isEmpty) {
-      addEvent(EventClass.GENERIC, "del", database, key);
+      addEvent(EventClass.GENERIC, "del", database, key, List.of());
     }
   }
 
@@ -71,20 +71,24 @@ final class EffectRecorder implements ExpiryListener, KeyspaceEvents.Filter, Acc
             RespArrayBuilder.text(key), new Operation(true, database, words.toBytes())));
   }
 
-  private void addEvent(EventClass ofClass, String event, int database, byte[] key) {
+  private void addEvent(
+      EventClass ofClass, String event, int database, byte[] key, List<byte[]> subkeys) {
     if (events.wants(ofClass)) {
       effects.add(
           new CommitEffect(
-              RespArrayBuilder.text(key), CommitAnnotations.event(event, database, key)));
+              RespArrayBuilder.text(key),
+              CommitAnnotations.event(
+                  event, database, key, events.wantsSubkeys() ? subkeys : List.of())));
     }
   }
 
   @Override
-  public boolean intercepts(EventClass ofClass, String event, int database, byte[] key) {
+  public boolean intercepts(
+      EventClass ofClass, String event, int database, byte[] key, List<byte[]> subkeys) {
     // A stub may cause the wrong events, so the key's own shard derives them from the effect for
     // that key.
     if (spanning == null || !spanning.hasEffectsPerKey()) {
-      addEvent(ofClass, event, database, key);
+      addEvent(ofClass, event, database, key, subkeys);
     }
     return true;
   }

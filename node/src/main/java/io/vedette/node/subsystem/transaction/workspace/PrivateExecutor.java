@@ -342,7 +342,7 @@ public final class PrivateExecutor {
 
   private void replay(Workspace workspace, int database, CommandBatch commands) {
     versions.begin(workspace, null);
-    KeyspaceEvents.Filter outer = copy.events().setFilter((_, _, _, _) -> true);
+    KeyspaceEvents.Filter outer = copy.events().setFilter((_, _, _, _, _) -> true);
     try {
       for (int i = 0; i < commands.size(); i++) {
         CommandSpec spec = copy.commands().resolve(commands, i);

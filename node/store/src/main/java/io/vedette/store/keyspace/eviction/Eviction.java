@@ -65,6 +65,7 @@ public final class Eviction {
     this.policy = policy;
     pool.clear();
     keyspace.accessClock().usesLfu(policy.usesLfu());
+    keyspace.accessClock().setIgnoresReads(policy.ignoresReads());
   }
 
   public EvictionPolicy policy() {

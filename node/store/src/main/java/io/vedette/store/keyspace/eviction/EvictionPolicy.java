@@ -6,9 +6,11 @@ public enum EvictionPolicy {
   VOLATILE_LFU(Order.RARE, true),
   VOLATILE_RANDOM(Order.RANDOM, true),
   VOLATILE_TTL(Order.TTL, true),
+  VOLATILE_LRM(Order.IDLE, true),
   ALLKEYS_LRU(Order.IDLE, false),
   ALLKEYS_LFU(Order.RARE, false),
   ALLKEYS_RANDOM(Order.RANDOM, false),
+  ALLKEYS_LRM(Order.IDLE, false),
   /** Evicts nothing. Commands that need memory are refused. */
   NOEVICTION(Order.NONE, false);
 
@@ -27,6 +29,13 @@ public enum EvictionPolicy {
   EvictionPolicy(Order order, boolean onlyExpiring) {
     this.order = order;
     this.onlyExpiring = onlyExpiring;
+  }
+
+  /**
+   * Whether only writes end a key's idle time, so that the least recently modified key goes first.
+   */
+  public boolean ignoresReads() {
+    return this == VOLATILE_LRM || this == ALLKEYS_LRM;
   }
 
   /** Whether this is an LFU policy. */

@@ -20,6 +20,7 @@ public final class AccessClock {
 
   private final RandomGenerator random;
   private boolean usesLfu;
+  private boolean ignoresReads;
   private int logFactor = 10;
   private int decayMinutes = 1;
   private int seconds;
@@ -44,6 +45,14 @@ public final class AccessClock {
 
   public boolean usesLfu() {
     return usesLfu;
+  }
+
+  public void setIgnoresReads(boolean isOn) {
+    ignoresReads = isOn;
+  }
+
+  public boolean ignoresReads() {
+    return ignoresReads;
   }
 
   /** Sets {@code lfu-log-factor}. A higher factor makes the counter grow more slowly. */

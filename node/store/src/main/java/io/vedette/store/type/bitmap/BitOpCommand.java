@@ -8,6 +8,7 @@ import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.layout.SplitBytes;
 import io.vedette.store.keyspace.value.StringValue;
+import io.vedette.store.keyspace.value.ValueType;
 import io.vedette.store.type.string.StringBytes;
 import io.vedette.store.type.string.StringPieces;
 import java.lang.invoke.MethodHandles;
@@ -71,7 +72,9 @@ final class BitOpCommand {
     }
     if (longest > 0) {
       StringValue value = result(operation, sources, longest);
+      ValueType before = x.typeBeforeReplacing(x.db(), TARGET);
       x.db().putValue(x.bytes(), x.offset(TARGET), x.length(TARGET), value, Database.NO_EXPIRY);
+      x.notifyReplaced(before, ValueType.STRING, x.db(), TARGET);
       x.markChanged();
       x.notify(EventClass.STRING, "set", TARGET);
       if (operation.isNewer()) {

@@ -15,6 +15,7 @@ import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.table.AccessClock;
 import io.vedette.store.keyspace.value.PackedLimits;
 import io.vedette.store.keyspace.value.Value;
+import io.vedette.store.keyspace.value.ValueType;
 
 /** Implements RESTORE, which sets a key from a DUMP payload of Vedette or Redis. */
 final class RestoreCommand {
@@ -55,6 +56,7 @@ final class RestoreCommand {
       throw new CommandError("ERR Invalid TTL value, must be >= 0");
     }
     Object value = value(x);
+    ValueType before = x.typeBeforeReplacing(db, KEY);
     boolean deleted = options.replace && db.delete(x.bytes(), x.offset(KEY), x.length(KEY));
     long expiresAtMs = ttl > 0 && !options.absolute ? ttl + x.nowMs() : ttl;
     boolean over = ttl > 0 && expiresAtMs <= x.nowMs();
@@ -71,6 +73,8 @@ final class RestoreCommand {
         replicate(x, expiresAtMs, older);
       }
       x.notify(EventClass.GENERIC, "restore", KEY);
+      x.notifyReplaced(
+          before, value instanceof Value typed ? typed.type() : ValueType.STRING, db, KEY);
     }
     x.reply().ok();
   }

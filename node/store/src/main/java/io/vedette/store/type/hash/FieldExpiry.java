@@ -78,9 +78,11 @@ final class FieldExpiry {
   /** Emits the keyspace notifications. Call it after the hash is stored. */
   void emitEvents() {
     if (!deleted.isEmpty()) {
+      deleted.forEach(x::addSubkey);
       x.notify(EventClass.HASH, "hdel", KEY);
     }
     if (!timed.isEmpty()) {
+      timed.forEach(x::addSubkey);
       x.notify(EventClass.HASH, "hexpire", KEY);
     }
     if (hash.isVoid()) {

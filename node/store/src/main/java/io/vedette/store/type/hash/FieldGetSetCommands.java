@@ -61,6 +61,7 @@ final class FieldGetSetCommands {
     }
     x.putBack(KEY, hash);
     x.markChanged(persisted.size());
+    persisted.forEach(x::addSubkey);
     x.notify(EventClass.HASH, "hpersist", KEY);
     Effects effects = x.effects().command(4 + persisted.size()).arg("HPERSIST").arg(x, KEY);
     effects.arg("FIELDS").arg(persisted.size());
@@ -90,6 +91,9 @@ final class FieldGetSetCommands {
     }
     x.putBack(KEY, expiry.hash());
     x.markChanged(options.fields());
+    for (int i = options.firstField(); i < end; i += 2) {
+      x.addSubkey(i);
+    }
     x.notify(EventClass.HASH, "hset", KEY);
     expiry.emitEvents();
     replicate(x, options, expiry);

@@ -69,6 +69,7 @@ final class FieldTtlCommands {
       if (atMs >= 0 && hash instanceof ExpiringHash expiring) {
         expiring.persist(x.bytes(), x.offset(i), x.length(i));
         persisted++;
+        x.addSubkey(i);
       }
       reply.integer(atMs >= 0 ? 1 : atMs);
     }
@@ -88,7 +89,10 @@ final class FieldTtlCommands {
         reply.nullBulk();
       } else {
         hash.reply(reply, x.bytes(), x.offset(i), x.length(i));
-        deleted += hash.remove(x.bytes(), x.offset(i), x.length(i)) ? 1 : 0;
+        if (hash.remove(x.bytes(), x.offset(i), x.length(i))) {
+          deleted++;
+          x.addSubkey(i);
+        }
       }
     }
     if (deleted > 0) {

@@ -47,6 +47,7 @@ final class HashCounterCommands {
     hash.setValue(x.limits(), x.bytes(), x.offset(FIELD), x.length(FIELD), text, 0, text.length);
     x.putBack(KEY, hash);
     x.markChanged();
+    x.addSubkey(FIELD);
     x.notify(EventClass.HASH, event, KEY);
   }
 

@@ -47,6 +47,9 @@ final class HashWriteCommands {
     }
     x.putBack(KEY, hash);
     x.markChanged((x.argumentCount() - FIELD) / 2);
+    for (int i = FIELD; i < x.argumentCount(); i += 2) {
+      x.addSubkey(i);
+    }
     x.notify(EventClass.HASH, "hset", KEY);
     return added;
   }
@@ -71,6 +74,7 @@ final class HashWriteCommands {
     set(x, hash, FIELD, VALUE);
     x.putBack(KEY, hash);
     x.markChanged();
+    x.addSubkey(FIELD);
     x.notify(EventClass.HASH, "hset", KEY);
     x.reply().integer(1);
   }
@@ -79,7 +83,10 @@ final class HashWriteCommands {
     HashValue hash = HashLookup.forWrite(x);
     int deleted = 0;
     for (int i = FIELD; hash != null && i < x.argumentCount(); i++) {
-      deleted += hash.remove(x.bytes(), x.offset(i), x.length(i)) ? 1 : 0;
+      if (hash.remove(x.bytes(), x.offset(i), x.length(i))) {
+        deleted++;
+        x.addSubkey(i);
+      }
     }
     if (deleted > 0) {
       x.putBackAfterRemoval(KEY, hash, EventClass.HASH, "hdel");

@@ -7,6 +7,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
+import io.vedette.store.keyspace.value.ValueType;
 
 /** Implements the commands that set several strings at once. */
 final class MultiSetCommands {
@@ -118,12 +119,14 @@ final class MultiSetCommands {
     Database db = x.db();
     byte[] bytes = x.bytes();
     for (int i = from; i < to; i += 2) {
+      ValueType before = x.typeBeforeReplacing(db, i);
       db.putString(
           bytes, x.offset(i), x.length(i), bytes, x.offset(i + 1), x.length(i + 1), expiresAtMs);
-      x.notify(EventClass.STRING, "set", i);
+      x.notifyReplaced(before, ValueType.STRING, db, i);
       if (expiresAtMs > 0) {
         x.notify(EventClass.GENERIC, "expire", i);
       }
+      x.notify(EventClass.STRING, "set", i);
     }
     x.markChanged((to - from) / 2);
   }

@@ -8,6 +8,7 @@ import io.vedette.store.command.ExpiryUnit;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.value.StringValue;
+import io.vedette.store.keyspace.value.ValueType;
 
 /** SET with all its options, and the older commands that are special cases of it. */
 final class SetCommand {
@@ -116,6 +117,7 @@ final class SetCommand {
   }
 
   private static void store(Execution x, int value, long expiresAtMs) {
+    ValueType before = x.typeBeforeReplacing(x.db(), KEY);
     PagedBytes pages = x.batch().pages(x.commandIndex(), value);
     if (pages != null) {
       StringValue kept = new StringValue(pages.retain());
@@ -132,6 +134,7 @@ final class SetCommand {
               expiresAtMs);
     }
     x.markChanged();
+    x.notifyReplaced(before, ValueType.STRING, x.db(), KEY);
     x.notify(EventClass.STRING, "set", KEY);
   }
 

@@ -79,6 +79,22 @@ class EvictionTest {
     assertThat(get(database, "used")).isEqualTo("v");
   }
 
+  @Test
+  void lrmKeepsAKeyThatIsWrittenButNotOneThatIsRead() {
+    eviction.policy(EvictionPolicy.ALLKEYS_LRM);
+    assertThat(shareOfOldestTenth()).isGreaterThan(0.7);
+    set(database, "read", "v");
+    for (int i = 0; i < 20_000; i++) {
+      keyspace.advanceTo(keyspace.nowMs() + 1000);
+      get(database, "read");
+      set(database, "written", "v");
+      set(database, "k" + i, "v");
+      eviction.evictOne();
+    }
+    assertThat(get(database, "read")).isNull();
+    assertThat(get(database, "written")).isEqualTo("v");
+  }
+
   /** Creates one key per second, evicts a tenth, and returns the share of old keys among those. */
   private double shareOfOldestTenth() {
     int keys = 10_000;

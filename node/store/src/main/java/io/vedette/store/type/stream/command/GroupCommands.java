@@ -73,7 +73,10 @@ final class GroupCommands {
     if (isNew) {
       stream = new StreamValue();
     }
-    if (stream.groups().create(x.copy(GROUP), id, options.entriesRead) == null) {
+    if (stream
+            .groups()
+            .create(x.copy(GROUP), id, Math.min(options.entriesRead, stream.entriesAdded()))
+        == null) {
       throw new CommandError("BUSYGROUP Consumer Group name already exists");
     }
     if (isNew) {
@@ -126,7 +129,7 @@ final class GroupCommands {
     }
     group.lastDeliveredId =
         ReadOptions.is(x, ID, '$') ? stream.lastId() : StreamIdText.parseAny(x, ID);
-    group.entriesRead = options.entriesRead;
+    group.entriesRead = Math.min(options.entriesRead, stream.entriesAdded());
     x.putBackSilently(KEY);
     changed(x, "xgroup-setid");
     x.reply().ok();
