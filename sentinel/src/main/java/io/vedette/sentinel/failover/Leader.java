@@ -551,8 +551,10 @@ public final class Leader {
             .withSite(config.isStandby() ? SiteState.NEW_STANDBY : SiteState.INITIAL)
             .withPlacement(config.placement());
     // The level excludes the processes that cannot apply the rules.
-    FeatureLevel level =
-        config.placement().hasRules() ? FeatureLevel.SUPPORTED : monitor.releases().initialLevel();
+    FeatureLevel level = monitor.releases().initialLevel();
+    if (config.placement().hasRules() && !level.isAtLeast(FeatureLevel.RELEASE_0_9)) {
+      level = FeatureLevel.RELEASE_0_9;
+    }
     // The incarnation is a random number, so it can serve as the database ID.
     return created
         .withDatabaseId(config.incarnation() | 1)

@@ -57,6 +57,7 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
    */
   static Behavior<Message> create(
       TimedAofFiles disk, Consumer<AofTaskResult> shard, DiskWait wait) {
+    disk.files().retain();
     Behavior<Message> actor = Behaviors.setup(context -> new AofActor(context, disk, shard, wait));
     return Behaviors.supervise(actor).onFailure(Throwable.class, SupervisorStrategy.resume());
   }
@@ -84,7 +85,7 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
   @Override
   public Behavior<Message> onSignal(Signal signal) {
     if (signal instanceof PostStop) {
-      disk.files().closeDescriptors();
+      disk.files().release();
     }
     return this;
   }

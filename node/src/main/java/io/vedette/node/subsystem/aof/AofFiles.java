@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 final class AofFiles {
   private static final String TEMPORARY = "temp-";
 
+  private final AtomicInteger actors = new AtomicInteger();
   private final Path directory;
   private final String fileName;
   private final SpaceReserve reserve;
@@ -264,7 +266,18 @@ final class AofFiles {
     }
   }
 
-  void closeDescriptors() {
+  /** Registers an actor that runs tasks. The last one to call {@link #release} closes the files. */
+  void retain() {
+    actors.incrementAndGet();
+  }
+
+  void release() {
+    if (actors.decrementAndGet() == 0) {
+      closeDescriptors();
+    }
+  }
+
+  private void closeDescriptors() {
     closeOpen();
     reserve.close();
   }

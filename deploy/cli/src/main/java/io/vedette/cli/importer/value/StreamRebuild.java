@@ -128,6 +128,12 @@ final class StreamRebuild {
         Long.toString(entriesAdded),
         "MAXDELETEDID",
         text(maxDeleted));
+    // ENTRIESREAD is limited to ENTRIESADDED, so it must come after XSETID.
+    for (Group group : groups) {
+      String read = Long.toString(Math.max(-1, group.entriesRead));
+      out.command(
+          "XGROUP", "SETID", key, group.name, text(group.lastDelivered), "ENTRIESREAD", read);
+    }
   }
 
   /** Sets the limits of idempotent producers. Call it after {@link #finish}. */
@@ -147,9 +153,7 @@ final class StreamRebuild {
   }
 
   private void emit(Group group) {
-    String read = Long.toString(Math.max(-1, group.entriesRead));
-    out.command(
-        "XGROUP", "CREATE", key, group.name, text(group.lastDelivered), "ENTRIESREAD", read);
+    out.command("XGROUP", "CREATE", key, group.name, text(group.lastDelivered));
     for (String consumer : group.consumers) {
       out.command("XGROUP", "CREATECONSUMER", key, group.name, consumer);
     }

@@ -225,6 +225,8 @@ class ImportFaultIT {
               "XGROUP CREATE stream group 0",
               "XGROUP CREATECONSUMER stream group idle",
               "XREADGROUP GROUP group reader COUNT 9 STREAMS stream >",
+              "XGROUP CREATE stream done 0",
+              "XREADGROUP GROUP done reader NOACK STREAMS stream >",
               "XTRIM stream MINID 3",
               "XDEL stream 5-0 1200-0")) {
         source.require(command.split(" "));
