@@ -5,6 +5,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.HelpText;
 import io.vedette.store.event.EventClass;
+import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.type.stream.StreamValue;
 import io.vedette.store.type.stream.entry.StreamId;
 import io.vedette.store.type.stream.group.StreamConsumer;
@@ -39,15 +40,17 @@ final class GroupCommands {
   }
 
   /** The options of XGROUP CREATE and SETID. */
-  private record Options(boolean makeStream, long entriesRead) {
+  private record Options(boolean makeStream, long entriesRead, int entriesReadIndex) {
     static Options of(Execution x, boolean creates) {
       boolean makeStream = false;
       long entriesRead = StreamGroup.UNKNOWN;
+      int entriesReadIndex = 0;
       for (int i = FIRST_OPTION; i < x.argumentCount(); i++) {
         if (creates && x.is(i, "MKSTREAM")) {
           makeStream = true;
         } else if (x.is(i, "ENTRIESREAD") && i + 1 < x.argumentCount()) {
-          entriesRead = x.integer(++i);
+          entriesReadIndex = ++i;
+          entriesRead = x.integer(i);
           if (entriesRead < 0 && entriesRead != StreamGroup.UNKNOWN) {
             throw new CommandError("ERR value for ENTRIESREAD must be positive or -1");
           }
@@ -55,7 +58,28 @@ final class GroupCommands {
           throw CommandError.subcommandSyntax(x);
         }
       }
-      return new Options(makeStream, entriesRead);
+      return new Options(makeStream, entriesRead, entriesReadIndex);
+    }
+
+    /**
+     * Limits a client's ENTRIESREAD to the entries ever added, and replicates the result. A
+     * replayed value stays as it is, because the log of an older release may raise the limit
+     * afterwards.
+     */
+    long limitEntriesRead(Execution x, StreamValue stream) {
+      long limit = stream.entriesAdded();
+      if (entriesRead <= limit || x.keyspace().expiryPolicy() == ExpiryPolicy.KEEP) {
+        return entriesRead;
+      }
+      x.effects().command(x.argumentCount());
+      for (int i = 0; i < x.argumentCount(); i++) {
+        if (i == entriesReadIndex) {
+          x.effects().arg(limit);
+        } else {
+          x.effects().arg(x, i);
+        }
+      }
+      return limit;
     }
   }
 
@@ -73,12 +97,11 @@ final class GroupCommands {
     if (isNew) {
       stream = new StreamValue();
     }
-    if (stream
-            .groups()
-            .create(x.copy(GROUP), id, Math.min(options.entriesRead, stream.entriesAdded()))
-        == null) {
+    StreamGroup group = stream.groups().create(x.copy(GROUP), id, options.entriesRead);
+    if (group == null) {
       throw new CommandError("BUSYGROUP Consumer Group name already exists");
     }
+    group.entriesRead = options.limitEntriesRead(x, stream);
     if (isNew) {
       x.putBack(KEY, stream);
     } else {
@@ -129,7 +152,7 @@ final class GroupCommands {
     }
     group.lastDeliveredId =
         ReadOptions.is(x, ID, '$') ? stream.lastId() : StreamIdText.parseAny(x, ID);
-    group.entriesRead = Math.min(options.entriesRead, stream.entriesAdded());
+    group.entriesRead = options.limitEntriesRead(x, stream);
     x.putBackSilently(KEY);
     changed(x, "xgroup-setid");
     x.reply().ok();

@@ -3,6 +3,7 @@ package io.vedette.store.type.stream.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.store.command.CommandRunner;
+import io.vedette.store.keyspace.ExpiryPolicy;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -193,6 +194,16 @@ class GroupCommandsTest {
     assertThat(client.run("XGROUP SETID s g 2 ENTRIESREAD 3")).isEqualTo("+OK");
     assertThat(client.run("XGROUP SETID s g 2 ENTRIESREAD -2"))
         .isEqualTo("-ERR value for ENTRIESREAD must be positive or -1");
+  }
+
+  @Test
+  void entriesReadIsLimitedForClientsAndReplayedAsLogged() {
+    client.run("XGROUP CREATE s h 0 ENTRIESREAD 9 MKSTREAM");
+    assertThat(client.effects()).isEqualTo("XGROUP CREATE s h 0 ENTRIESREAD 4 MKSTREAM");
+    client.keyspace().expiryPolicy(ExpiryPolicy.KEEP);
+    client.run("XGROUP SETID s h 4 ENTRIESREAD 9");
+    client.run("XSETID s 4 ENTRIESADDED 10");
+    assertThat(client.run("XINFO GROUPS s")).endsWith("$12 entries-read :9 $3 lag :1");
   }
 
   @Test
