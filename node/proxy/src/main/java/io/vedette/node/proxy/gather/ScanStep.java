@@ -88,7 +88,7 @@ final class ScanStep extends Gather {
         || following
             >= Math.min(Math.min(shards, core().routing().shards()), firstShard + MAX_SHARDS)
         || keys >= count()
-        || core().shard(following).awaitsMaster()) {
+        || core().shard(following).isSharedWaitingForMaster()) {
       return false;
     }
     shard = following;

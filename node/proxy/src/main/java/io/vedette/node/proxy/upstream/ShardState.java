@@ -324,13 +324,19 @@ public final class ShardState extends KnownMaster {
 
   /** Whether commands are waiting because no master accepts them. */
   public boolean awaitsMaster() {
+    return isSharedWaitingForMaster()
+        || (!watchUpstreams.isEmpty()
+            && watchUpstreams.stream().anyMatch(UpstreamConnection::isWaitingForMaster));
+  }
+
+  /** Like {@link #awaitsMaster}, but ignores the connections for WATCH, which open at any time. */
+  public boolean isSharedWaitingForMaster() {
     for (UpstreamConnection upstream : shared) {
       if (upstream.isWaitingForMaster()) {
         return true;
       }
     }
-    return !watchUpstreams.isEmpty()
-        && watchUpstreams.stream().anyMatch(UpstreamConnection::isWaitingForMaster);
+    return false;
   }
 
   /** Returns how long the oldest command has been waiting for a master; 0 if there is none. */

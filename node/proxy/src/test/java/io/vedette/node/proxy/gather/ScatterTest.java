@@ -273,6 +273,16 @@ class ScatterTest {
   }
 
   @Test
+  void scanContinuesWhileAnotherClientsWatchConnects() {
+    client.send("SCAN 0");
+    proxy.accept();
+    proxy.link(0).received();
+    proxy.client().send("WATCH foo");
+    proxy.link(0).reply("*2|$1|0|*1|$1|a");
+    assertThat(client.replies()).isEmpty();
+  }
+
+  @Test
   void scanKeepsItsKeysIfTheNextShardFails() {
     client.send("SCAN 0");
     proxy.accept();
