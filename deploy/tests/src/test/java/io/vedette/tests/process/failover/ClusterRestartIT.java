@@ -126,7 +126,7 @@ class ClusterRestartIT {
       client.flush();
       MonitoringAssertions.awaitTrouble(
           cluster.state().members(ProcessRole.SENTINEL).getFirst(),
-          "node " + replica.member().name() + ": thread loop-");
+          replica.member().name() + ": thread loop-");
     }
     cluster.kill(replica);
     writeDurably("without one replica");

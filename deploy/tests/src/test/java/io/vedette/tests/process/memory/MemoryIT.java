@@ -38,7 +38,7 @@ class MemoryIT {
       "--repl-diskless-sync-delay",
       "0"
     };
-    redis = RealRedis.start("memory-redis", directives);
+    redis = RealRedis.startReference("memory-redis", directives);
     vedette = TestServer.start("memory-vedette", Arrays.copyOf(directives, directives.length - 2));
   }
 
