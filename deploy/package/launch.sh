@@ -133,6 +133,8 @@ size_heap() {
     # Under such a ceiling, ZGC puts arrays of 256 kB to 4 MB on pages of 32 MB, and a few of those overrun a small budget.
     # This flag makes it cut pages of 4 MB from free memory instead.
     jvm+=(-XX:+ZStressFastMediumPageAllocation)
+    # To compact such a page, ZGC would add another one to the heap. This flag makes it do what it does at the ceiling.
+    ! sets_maxmemory "$@" || jvm+=(-XX:+ZStressRelocateInPlace)
   else
     # The collector's tables take up to a sixteenth. Code, class metadata, stacks and socket buffers take 112 MiB.
     heap=$((memory_limit - memory_limit / 16 - (112 << 20)))

@@ -1,12 +1,14 @@
 package io.vedette.node.machine;
 
+import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryLedger;
 import java.util.function.Supplier;
 
 /**
  * Keeps the heap and the off-heap values together within one size. Either may take most of it, but
  * gives unused memory back only after a second or two. Writes must wait for that when the data
- * shifts from one to the other. Thread-safe.
+ * shifts from one to the other, and when gaps between ZGC's pages have made the process larger than
+ * operators are told to plan for. Thread-safe.
  */
 public final class HeapBudget {
   /**
@@ -24,16 +26,26 @@ public final class HeapBudget {
   /** A size that is never exceeded. */
   public static final long UNLIMITED_BYTES = Long.MAX_VALUE / 2;
 
+  /**
+   * The memory that a process may have beside its heap and its values. The manual allows 200 MB,
+   * which also cover mapped files and the writes in progress.
+   */
+  private static final long ALLOWANCE_BYTES = 168L << 20;
+
+  /** The collector itself exceeds the budget by a few pages, which must never hold writes. */
+  private static final long MIN_GAP_BYTES = 8L << 20;
+
   private static final long NEVER = Long.MIN_VALUE;
 
   /**
    * A measurement of the process's memory.
    *
    * @param heapUsedBytes the part of the heap that holds objects, including garbage
+   * @param residentBytes the result of {@link HeapBudget#residentBytes}; 0 if it cannot matter
    */
-  public record Usage(long heapBytes, long heapUsedBytes, long offHeapBytes) {
+  public record Usage(long heapBytes, long heapUsedBytes, long offHeapBytes, long residentBytes) {
     /** The usage of a process whose off-heap values are too few to matter. */
-    static final Usage NEGLIGIBLE = new Usage(0, 0, 0);
+    static final Usage NEGLIGIBLE = new Usage(0, 0, 0, 0);
   }
 
   private final Supplier<Usage> meter;
@@ -73,7 +85,8 @@ public final class HeapBudget {
 
     @Override
     public Usage get() {
-      if (heap.offHeapBytes() < SLACK_BYTES) {
+      boolean isOverBudget = heap.isOverBudget();
+      if (heap.offHeapBytes() < SLACK_BYTES && !isOverBudget) {
         return Usage.NEGLIGIBLE;
       }
       long inputBytes = MemoryLedger.ofProcess().arrivedInputBytes();
@@ -81,12 +94,34 @@ public final class HeapBudget {
         peakInputBytes = inputBytes;
         peakAtNs = System.nanoTime();
       }
-      long offHeapBytes = heap.offHeapBytes() - peakInputBytes;
+      long offHeapBytes = Math.max(0, heap.offHeapBytes() - peakInputBytes);
+      long residentBytes = 0;
+      if (isOverBudget) {
+        ResidentMemory resident = ResidentMemory.read();
+        residentBytes =
+            residentBytes(
+                resident.sharedBytes() + offHeapBytes,
+                resident.anonymousBytes() - heap.offHeapBytes());
+      }
       long heapBytes = Runtime.getRuntime().totalMemory();
       return offHeapBytes < SLACK_BYTES
-          ? Usage.NEGLIGIBLE
-          : new Usage(heapBytes, heapBytes - Runtime.getRuntime().freeMemory(), offHeapBytes);
+          ? new Usage(0, 0, 0, residentBytes)
+          : new Usage(
+              heapBytes,
+              heapBytes - Runtime.getRuntime().freeMemory(),
+              offHeapBytes,
+              residentBytes);
     }
+  }
+
+  /**
+   * Returns the resident memory that counts against the budget. The heap may take what the rest of
+   * the process leaves of its allowance. Holding writes would not shrink that rest.
+   */
+  static long residentBytes(long heapAndValueBytes, long otherBytes) {
+    return heapAndValueBytes
+        - HeapCapacity.RESERVE_BYTES
+        - Math.max(MIN_GAP_BYTES, ALLOWANCE_BYTES - otherBytes);
   }
 
   /** Changes the size. Writes do not wait for memory that only the new size forbids. */
@@ -98,9 +133,8 @@ public final class HeapBudget {
   }
 
   private long excessBytes(Usage usage) {
-    return Math.max(usage.heapUsedBytes, usage.heapBytes - SLACK_BYTES)
-        + usage.offHeapBytes
-        - budgetBytes;
+    long heapBytes = Math.max(usage.heapUsedBytes, usage.heapBytes - SLACK_BYTES);
+    return Math.max(heapBytes + usage.offHeapBytes, usage.residentBytes) - budgetBytes;
   }
 
   /** Measures the memory use, and returns whether writes must wait. */

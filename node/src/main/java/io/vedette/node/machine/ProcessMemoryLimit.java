@@ -1,9 +1,6 @@
 package io.vedette.node.machine;
 
 import io.vedette.runtime.memory.MemoryBudgets;
-import java.io.FileInputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -22,9 +19,6 @@ public final class ProcessMemoryLimit {
    * The memory reserved for values that are still being received when writes start to be refused.
    */
   private static final long IN_FLIGHT_BYTES = 16L << 20;
-
-  /** With at least this much shared memory, the process has its heap there, as under ZGC. */
-  private static final long MIN_SHARED_HEAP_BYTES = 2L << 20;
 
   /**
    * A measurement of the process's memory.
@@ -117,33 +111,8 @@ public final class ProcessMemoryLimit {
     Runtime heap = Runtime.getRuntime();
     long heapBytes = heap.totalMemory();
     return new Footprint(
-        heapBytes, heapBytes - heap.freeMemory(), bytesOutsideHeap(readStatus(), heapBytes));
-  }
-
-  /**
-   * Returns the anonymous memory outside the heap. Mapped files do not count, because the kernel
-   * can evict them. ZGC's heap is shared memory, but that of any other collector is anonymous.
-   */
-  static long bytesOutsideHeap(String status, long heapBytes) {
-    long anonymousBytes = fieldBytes(status, "RssAnon:");
-    boolean isHeapShared = fieldBytes(status, "RssShmem:") >= MIN_SHARED_HEAP_BYTES;
-    return isHeapShared ? anonymousBytes : Math.max(0, anonymousBytes - heapBytes);
-  }
-
-  private static long fieldBytes(String status, String name) {
-    int at = status.indexOf(name);
-    if (at < 0) {
-      return 0;
-    }
-    String kilobytes = status.substring(at + name.length(), status.indexOf("kB", at));
-    return Long.parseLong(kilobytes.strip()) << 10;
-  }
-
-  private static String readStatus() {
-    try (FileInputStream file = new FileInputStream("/proc/self/status")) {
-      return new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
-    } catch (IOException _) {
-      return "";
-    }
+        heapBytes,
+        heapBytes - heap.freeMemory(),
+        ResidentMemory.read().bytesOutsideHeap(heapBytes));
   }
 }

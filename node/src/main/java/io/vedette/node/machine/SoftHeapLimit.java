@@ -128,11 +128,20 @@ public final class SoftHeapLimit implements ManagedHeap {
     if (mayStall && System.nanoTime() - nextStallCheckNs >= 0) {
       // Once the process is larger than its budget, garbage no longer gets the reserve.
       HeapCapacity current = budget;
-      long maxBytes = current.heapBytes() + current.reserveBytes();
-      long excessBytes = Runtime.getRuntime().totalMemory() + pageBytes - maxBytes;
-      stall.awaitRoom(maxBytes - Math.clamp(excessBytes, 0, current.reserveBytes()));
+      long reserveBytes =
+          Math.clamp(current.reserveBytes() - excessBytes(current), 0, current.reserveBytes());
+      stall.awaitRoom(current.heapBytes() + reserveBytes);
       nextStallCheckNs = System.nanoTime() + STALL_CHECK_INTERVAL_NS;
     }
+  }
+
+  /** Whether the heap and the off-heap values exceed the budget and its reserve. */
+  boolean isOverBudget() {
+    return excessBytes(budget) > 0;
+  }
+
+  private long excessBytes(HeapCapacity of) {
+    return Runtime.getRuntime().totalMemory() + pageBytes - of.heapBytes() - of.reserveBytes();
   }
 
   /** Returns the estimate that this class compares with the result of each collection. */

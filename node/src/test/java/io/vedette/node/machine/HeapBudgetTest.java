@@ -13,7 +13,7 @@ class HeapBudgetTest {
   private final HeapBudget budget = new HeapBudget(400 * MIB, () -> usage, () -> collections++);
 
   private boolean holdsAt(long heapMib, long heapUsedMib, long offHeapMib, long nowMs) {
-    usage = new Usage(heapMib * MIB, heapUsedMib * MIB, offHeapMib * MIB);
+    usage = new Usage(heapMib * MIB, heapUsedMib * MIB, offHeapMib * MIB, 0);
     return budget.check(nowMs);
   }
 
@@ -24,6 +24,24 @@ class HeapBudgetTest {
     assertThat(holdsAt(390, 200, 50, 900)).isTrue();
     assertThat(collections).isOne();
     assertThat(holdsAt(210, 200, 50, 1_900)).isFalse();
+  }
+
+  private boolean holdsWhenResident(long heapMib, long otherMib) {
+    usage = new Usage(0, 0, 0, HeapBudget.residentBytes(heapMib * MIB, otherMib * MIB));
+    return budget.check(0);
+  }
+
+  @Test
+  void gapsInTheHeapHoldWritesOnlyIfTheProcessExceedsItsPlan() {
+    assertThat(holdsWhenResident(510, 100)).isFalse();
+    assertThat(holdsWhenResident(520, 100)).isTrue();
+    assertThat(holdsWhenResident(470, 150)).isTrue();
+    assertThat(holdsWhenResident(455, 150)).isFalse();
+  }
+
+  @Test
+  void memoryOutsideTheHeapAloneHoldsNoWrites() {
+    assertThat(holdsWhenResident(455, 900)).isFalse();
   }
 
   @Test

@@ -43,9 +43,9 @@ class ProcessMemoryLimitTest {
   void offHeapMemoryExcludesMappedFilesAndTheHeapUnderZgcAndG1() {
     String zgc = "RssAnon:\t  102400 kB\nRssFile:\t  51200 kB\nRssShmem:\t  307200 kB\n";
     String g1 = "RssAnon:\t  409600 kB\nRssFile:\t  51200 kB\nRssShmem:\t  0 kB\n";
-    assertThat(ProcessMemoryLimit.bytesOutsideHeap(zgc, 300 * MIB)).isEqualTo(100 * MIB);
-    assertThat(ProcessMemoryLimit.bytesOutsideHeap(g1, 300 * MIB)).isEqualTo(100 * MIB);
-    assertThat(ProcessMemoryLimit.bytesOutsideHeap("", 300 * MIB)).isZero();
+    assertThat(ResidentMemory.parse(zgc).bytesOutsideHeap(300 * MIB)).isEqualTo(100 * MIB);
+    assertThat(ResidentMemory.parse(g1).bytesOutsideHeap(300 * MIB)).isEqualTo(100 * MIB);
+    assertThat(ResidentMemory.parse("").bytesOutsideHeap(300 * MIB)).isZero();
   }
 
   @Test
