@@ -496,6 +496,7 @@ public final class ControlSubsystem implements Subsystem {
       }
       announceSubscribers(fence);
     }
+    replication.thrifty().suspend();
     FenceAck ack = control.onFence(fence);
     if (control.isHandingOver()) {
       subscribers.onFenced(ack.epoch());

@@ -22,6 +22,7 @@ import io.vedette.node.subsystem.replication.master.ReplicaQuorum;
 import io.vedette.node.subsystem.replication.master.ReplicaRequests;
 import io.vedette.node.subsystem.replication.master.ShardPersistence;
 import io.vedette.node.subsystem.replication.master.ShardProgress;
+import io.vedette.node.subsystem.replication.master.ThriftyReplication;
 import io.vedette.node.subsystem.replication.replica.ReleasedData;
 import io.vedette.node.subsystem.replication.replica.ReplicaRole;
 import io.vedette.protocol.psync.MasterEpoch;
@@ -56,6 +57,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   private final ReplicaQuorum quorum;
   private final ReplicaRequests requests;
   private final ShardPersistence persistence;
+  private final ThriftyReplication thrifty;
   private final OffsetWaits waits;
   private final ManualFailover failover;
 
@@ -95,7 +97,8 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     this.persistence = new ShardPersistence(state, replicas, local);
     ShardProgress progress =
         new ShardProgress(state, replicas.offsets(), quorum, persistence, ackGate);
-    this.waits = new OffsetWaits(state, replicas, progress, ackGate, port);
+    this.thrifty = new ThriftyReplication(state, replicas, quorum, port);
+    this.waits = new OffsetWaits(state, replicas, progress, ackGate, thrifty, port);
     this.failover = new ManualFailover(state, replicas, port, this);
     this.replicaRole =
         new ReplicaRole(state, port, replicas, failover, local, keyspace, executor, random);
@@ -109,6 +112,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
       case ReplicationMessage.FromMaster from -> replicaRole.onLink(from.event(), nowMs);
       case ReplicationMessage.ReplicaAck ack -> onAck(ack, nowMs);
       case ReplicationMessage.WaitTimedOut _ -> waits.onTimer(nowMs);
+      case ReplicationMessage.BatchDue _ -> thrifty.onTimer(nowMs);
       case ReplicationMessage.PayloadSent sent -> replicas.onPayloadSent(sent);
       case ReplicationMessage.ReplicaLinkDown down -> replicas.onLinkDown(down);
       case ReplicationMessage.BacklogRead read -> replicas.onBacklog(read.event(), nowMs);
@@ -158,7 +162,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   /** Sends new log bytes to the replicas, and requests acknowledgments if a client waits. */
   public void afterBatch() {
     waits.afterBatch();
-    replicas.notifyLinks();
+    thrifty.send();
   }
 
   /** Does periodic work, such as timeouts and heartbeats to the replicas. */
@@ -168,6 +172,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     guards.countGoodReplicas(nowMs);
     quorum.incompleteVoters().tick(nowMs);
     waits.tick(nowMs);
+    thrifty.tick(nowMs);
     failover.tick(nowMs);
     released.tick();
     if (isReplica()) {
@@ -197,6 +202,10 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     return waits;
   }
 
+  public ThriftyReplication thrifty() {
+    return thrifty;
+  }
+
   public AckGate ackGate() {
     return ackGate;
   }
@@ -204,6 +213,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   /** Applies the voters of a new topology, which may complete waits. */
   public void setVoters(Voters voters, long nowMs) {
     quorum.follow(voters);
+    thrifty.suspend();
     waits.recheck(nowMs);
   }
 
@@ -351,6 +361,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     }
     guards.countGoodReplicas(nowMs);
     quorum.incompleteVoters().onAck(replicas.progress(ack.sessionId()));
+    thrifty.onAck(nowMs);
     waits.onAck(ack.offset(), nowMs);
     if (isFirst) {
       waits.onReplicaOnline();

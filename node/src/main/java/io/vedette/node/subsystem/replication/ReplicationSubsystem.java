@@ -24,6 +24,7 @@ import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.Commands;
+import io.vedette.store.command.Session;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,9 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
 
   private static final long SECOND_MS = 1000;
 
+  /** How long a replica asks for the stream without delay after its last reader. */
+  private static final long READERS_MS = 10_000;
+
   private final ShardCopyContext copy;
   private final CopyDescriptor descriptor;
   private final ReplicationSettings own = new ReplicationSettings();
@@ -47,6 +51,8 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
   private final Replication replication;
   private Map<String, Long> countersAtReset = Map.of();
   private Runnable synced = () -> {};
+  private long seenLookups;
+  private long hasReadersUntilMs = Long.MIN_VALUE;
 
   /**
    * Creates the subsystem.
@@ -201,7 +207,28 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
 
   @Override
   public void tick() {
-    replication.tick(copy.clock().monotonicMs());
+    long nowMs = copy.clock().monotonicMs();
+    own.acceptsBatches = replication.isReplica() && !checkReaders(nowMs);
+    replication.tick(nowMs);
+  }
+
+  /** Returns whether clients or further replicas have recently used this copy's data. */
+  private boolean checkReaders(long nowMs) {
+    long lookups = copy.keyspace().stats().hits() + copy.keyspace().stats().misses();
+    if (lookups > seenLookups
+        || !replication.replicas().attached().isEmpty()
+        || copy.clients().connections().stream().anyMatch(ReplicationSubsystem::isReader)) {
+      hasReadersUntilMs = nowMs + READERS_MS;
+    }
+    seenLookups = lookups;
+    return nowMs < hasReadersUntilMs;
+  }
+
+  private static boolean isReader(Session client) {
+    return !client.subscriptions().isEmpty()
+        || client.isBlocked()
+        || client.tracker() != null
+        || client.proxy() != null && client.proxy().readGate() != null;
   }
 
   @Override

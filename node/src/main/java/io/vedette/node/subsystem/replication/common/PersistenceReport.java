@@ -10,8 +10,10 @@ import java.util.Optional;
  *
  * @param savedOffset the offset that the last snapshot covers; -1 if there is none, and in mode AOF
  * @param isFailing whether the last write to the disk failed
+ * @param acceptsBatches whether the copy only stores the stream, so that its master may delay it
  */
-public record PersistenceReport(Mode mode, long savedOffset, boolean isFailing) {
+public record PersistenceReport(
+    Mode mode, long savedOffset, boolean isFailing, boolean acceptsBatches) {
   /** The files that a copy relies on after a crash. */
   public enum Mode {
     OFF,
@@ -31,7 +33,7 @@ public record PersistenceReport(Mode mode, long savedOffset, boolean isFailing) 
   }
 
   private String text() {
-    String status = isFailing ? "failing" : "ok";
+    String status = (isFailing ? "failing" : "ok") + (acceptsBatches ? ":batches" : "");
     return PREFIX + mode.name().toLowerCase(Locale.ROOT) + ":" + savedOffset + ":" + status;
   }
 
@@ -46,8 +48,10 @@ public record PersistenceReport(Mode mode, long savedOffset, boolean isFailing) 
     }
     try {
       Mode mode = Mode.valueOf(fields[0].toUpperCase(Locale.ROOT));
+      boolean acceptsBatches = fields.length > 3 && fields[3].equals("batches");
       return Optional.of(
-          new PersistenceReport(mode, Long.parseLong(fields[1]), !fields[2].equals("ok")));
+          new PersistenceReport(
+              mode, Long.parseLong(fields[1]), !fields[2].equals("ok"), acceptsBatches));
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }

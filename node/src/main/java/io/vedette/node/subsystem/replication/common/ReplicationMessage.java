@@ -76,6 +76,11 @@ public sealed interface ReplicationMessage extends SubsystemMessage {
     INSTANCE
   }
 
+  /** The eager replicas' acknowledgment is due, and perhaps the next batch for the others. */
+  enum BatchDue implements ReplicationMessage {
+    INSTANCE
+  }
+
   /** Work is due before the next periodic tick: a slice of a snapshot, or a reconnect. */
   enum WorkDue implements ReplicationMessage {
     INSTANCE

@@ -71,6 +71,15 @@ public final class ReplicationSettings {
    */
   public boolean acknowledgesAll;
 
+  /** Whether this replica has no clients that would notice a stream that arrives in batches. */
+  public boolean acceptsBatches;
+
+  /**
+   * The rate from which a master batches the stream. Below it, the timers cost more than that
+   * saves.
+   */
+  public long minThriftyAppendsPerSecond = 500;
+
   /** Whether a relay can still receive more of its history from the archive. */
   public boolean relayMayAdvance;
 

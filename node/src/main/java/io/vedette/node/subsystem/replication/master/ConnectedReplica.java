@@ -36,6 +36,8 @@ final class ConnectedReplica {
   private ChildActorsAdapter.Child<ReplicaLinkMessage> link;
 
   private boolean isLoadingSnapshot;
+  private boolean isBatched;
+  private long notifiedOffset;
   private long unsentBytes;
   private long sentPayloadBytes;
   private long fullSinceMs = NEVER;
@@ -192,15 +194,32 @@ final class ConnectedReplica {
   }
 
   /**
-   * Tells the link that the log has grown beyond an offset. A link that has not reached that offset
-   * needs no message: it already has a pending message, or is waiting for its socket or its
-   * snapshot.
+   * Tells the link that the log has grown to an offset, and returns false if a batch is still too
+   * small for that. A link that has not reached the previous offset needs no message: it already
+   * has a pending message, or is waiting for its socket or its snapshot.
    */
-  void onLogAppended(long previousOffset) {
+  boolean tryNotifyLink(long offset, long batchBytes) {
+    if (offset == notifiedOffset) {
+      return true;
+    }
+    if (offset - notifiedOffset < batchBytes && isBatched()) {
+      return false;
+    }
     LogReader cursor = progress.reader();
-    if (cursor != null && cursor.position() >= previousOffset) {
+    if (cursor != null && cursor.position() >= notifiedOffset) {
       link.tell(ReplicaLinkMessage.LogAppended.INSTANCE);
     }
+    notifiedOffset = offset;
+    return true;
+  }
+
+  void setBatched(boolean isBatched) {
+    this.isBatched = isBatched;
+  }
+
+  /** Whether {@link ThriftyReplication} may delay this replica's stream. */
+  boolean isBatched() {
+    return isBatched && progress.acceptsBatches();
   }
 
   void endCatchUp() {

@@ -57,6 +57,7 @@ public final class ConnectedReplicas implements Downstream {
 
   private long lastKeepAliveMs;
   private long logOffsetSeen;
+  private boolean hasUnsentBatch;
 
   public ConnectedReplicas(
       ReplicationSettings settings,
@@ -305,13 +306,40 @@ public final class ConnectedReplicas implements Downstream {
 
   @Override
   public void notifyLinks() {
-    if (log.offset() != logOffsetSeen) {
+    notifyLinks(0);
+  }
+
+  /**
+   * Tells the links that the log has grown. Returns whether a batched replica still lacks bytes.
+   *
+   * @param batchBytes the size at which a batch is sent
+   */
+  boolean notifyLinks(long batchBytes) {
+    if (log.offset() != logOffsetSeen || hasUnsentBatch && batchBytes == 0) {
+      logOffsetSeen = log.offset();
+      hasUnsentBatch = false;
       for (ConnectedReplica member : members.values()) {
-        member.onLogAppended(logOffsetSeen);
+        hasUnsentBatch |= !member.tryNotifyLink(logOffsetSeen, batchBytes);
         spillIfBehind(member);
       }
-      logOffsetSeen = log.offset();
     }
+    return hasUnsentBatch;
+  }
+
+  /** Chooses the replicas behind an offset for batches; returns whether there are any. */
+  boolean batchBehind(long offset) {
+    for (ConnectedReplica member : members.values()) {
+      member.setBatched(member.progress.heldOffset(false) < offset);
+    }
+    return batchedCount() > 0;
+  }
+
+  int batchedCount() {
+    int count = 0;
+    for (ConnectedReplica member : members.values()) {
+      count += member.isBatched() ? 1 : 0;
+    }
+    return count;
   }
 
   public void tick(int streamDatabase, boolean streamIsOurs, long nowMs) {

@@ -375,6 +375,11 @@ public final class ReplicaProgress {
     return capabilities.contains(Capability.ACK_EACH_BATCH);
   }
 
+  /** Whether the peer is a copy of the shard that has no readers of its own. */
+  boolean acceptsBatches() {
+    return persistence != null && persistence.acceptsBatches() && isShardCopy();
+  }
+
   /** Whether the peer wants a snapshot without the stream. */
   public boolean wantsSnapshotOnly() {
     return request == Request.SNAPSHOT_ONLY;

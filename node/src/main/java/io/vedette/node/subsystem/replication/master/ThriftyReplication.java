@@ -1,0 +1,144 @@
+package io.vedette.node.subsystem.replication.master;
+
+import io.vedette.node.subsystem.replication.common.ReplicationMessage;
+import io.vedette.node.subsystem.replication.common.ReplicationPort;
+import io.vedette.node.subsystem.replication.common.ReplicationState;
+import java.util.function.Predicate;
+
+/**
+ * Lets a busy master send each write at once only to the replicas that must confirm it. These are
+ * <em>eager</em>. The others get the same stream in batches, which saves most of their CPU time. No
+ * safety rule depends on which replica is eager. Confined to the shard's thread.
+ *
+ * <p>The first replicas to acknowledge become the eager ones. If they are late, the master
+ * <em>hedges</em>: it sends to all again, until the next acknowledgment decides anew.
+ */
+public final class ThriftyReplication {
+  /** The need of a wait that any replica may be the first to meet. */
+  static final int ALL_REPLICAS = Integer.MAX_VALUE;
+
+  private static final long MAX_BATCH_MS = 10;
+  private static final long MAX_BATCH_BYTES = 32 * 1024;
+
+  /** The shortest period over which the load is measured. Ticks are 100 ms apart under load. */
+  private static final long MIN_PERIOD_MS = 50;
+
+  private static final double MIN_HEDGE_MS = 2;
+
+  /** Together, these factors keep the hedge's delay near the p95 of the round trips. */
+  private static final double LATE_FACTOR = 1.25;
+
+  private static final double ON_TIME_FACTOR = 0.99;
+
+  private final ReplicationState state;
+  private final ConnectedReplicas replicas;
+  private final ReplicationPort port;
+  private final Predicate<ReplicaProgress> isVoter;
+
+  /** The number of replicas that must be eager in this period; 0 for all. */
+  private int eagerCount;
+
+  private boolean isBatching;
+  private boolean isTimerPending;
+  private double hedgeMs = MIN_HEDGE_MS;
+
+  /** The offset that the eager replicas must have acknowledged when the timer fires. */
+  private long awaitedOffset;
+
+  private long flushedMs;
+
+  // The load of the current period.
+  private long periodStartMs;
+  private int neededReplicas;
+  private long appends;
+  private long seenOffset;
+
+  public ThriftyReplication(
+      ReplicationState state,
+      ConnectedReplicas replicas,
+      ReplicaQuorum quorum,
+      ReplicationPort port) {
+    this.state = state;
+    this.replicas = replicas;
+    this.port = port;
+    this.isVoter = quorum::isSteadyVoter;
+  }
+
+  /** Records a wait that needs the acknowledgments of this many voters. */
+  void onWait(int count) {
+    neededReplicas = Math.max(neededReplicas, count);
+    if (count > eagerCount) {
+      suspend();
+    }
+  }
+
+  /** Sends to all replicas from the end of this message until the next period. */
+  public void suspend() {
+    eagerCount = 0;
+    isBatching = false;
+  }
+
+  /** Chooses the eager replicas, if an acknowledgment has left others behind. */
+  public void onAck(long nowMs) {
+    if (!isBatching && eagerCount > 0) {
+      long offset = heldOffset();
+      isBatching = offset >= awaitedOffset && replicas.batchBehind(offset);
+      flushedMs = nowMs;
+    }
+  }
+
+  private long heldOffset() {
+    return replicas.offsets().offsetHeldBy(eagerCount, false, isVoter);
+  }
+
+  /** Tells the links about the log's new bytes. Called after each message. */
+  public void send() {
+    if (state.log().offset() != seenOffset) {
+      seenOffset = state.log().offset();
+      appends++;
+    }
+    if (replicas.notifyLinks(isBatching ? MAX_BATCH_BYTES : 0) && !isTimerPending) {
+      isTimerPending = true;
+      awaitedOffset = state.log().writtenOffset();
+      port.schedule((long) hedgeMs, ReplicationMessage.BatchDue.INSTANCE);
+    }
+  }
+
+  /**
+   * Hedges if the eager replicas are late, and sends a batch that cannot wait for another timer.
+   */
+  public void onTimer(long nowMs) {
+    isTimerPending = false;
+    if (!isBatching) {
+      return;
+    }
+    isBatching = heldOffset() >= awaitedOffset;
+    hedgeMs =
+        Math.clamp(
+            hedgeMs * (isBatching ? ON_TIME_FACTOR : LATE_FACTOR), MIN_HEDGE_MS, MAX_BATCH_MS);
+    if (nowMs + (long) hedgeMs - flushedMs >= MAX_BATCH_MS) {
+      flushedMs = nowMs;
+      replicas.notifyLinks();
+    }
+  }
+
+  /** Decides from the last period whether the next one can use batches. */
+  public void tick(long nowMs) {
+    long periodMs = nowMs - periodStartMs;
+    if (periodMs < MIN_PERIOD_MS) {
+      return;
+    }
+    boolean isBusy = appends * 1000 >= state.settings().minThriftyAppendsPerSecond * periodMs;
+    int count = isBusy && neededReplicas != ALL_REPLICAS && !state.isReplica() ? neededReplicas : 0;
+    isBatching &= count == eagerCount;
+    eagerCount = count;
+    periodStartMs = nowMs;
+    neededReplicas = 0;
+    appends = 0;
+  }
+
+  /** Returns the number of replicas that get the stream in batches. */
+  public int batchedReplicas() {
+    return isBatching ? replicas.batchedCount() : 0;
+  }
+}
