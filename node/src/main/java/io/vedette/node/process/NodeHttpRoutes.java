@@ -148,7 +148,8 @@ public final class NodeHttpRoutes {
                 .thenApply(all -> NodeProblems.of(node.name(), all))
                 .thenApply(found -> failedSaves.encodeWith(node.name(), found)));
     sampleDiskSpace(() -> directory, MemberContext.current());
-    // One recipient is enough, because the sentinels exchange their histories.
+    // No retry is needed: the sentinels exchange their histories, so one that receives it is
+    // enough.
     incidentSender =
         incident ->
             sentinels

@@ -122,7 +122,7 @@ final class StatusReport {
   /** Returns the stored values of CONFIG SET; none if the user may not list them. */
   private static Map<String, String> overrides(ClusterView view) {
     Map<String, String> overrides = new TreeMap<>();
-    askSentinels(view, "CONFIG", "OVERRIDES")
+    askSentinels(view, 0, "CONFIG", "OVERRIDES")
         .ifPresent(
             pairs -> pairs.fields().forEach((name, value) -> overrides.put(name, value.text())));
     // A URL can contain credentials.
@@ -131,19 +131,20 @@ final class StatusReport {
   }
 
   private static List<String> faultTolerance(ClusterView view) {
-    return askSentinels(view, "SENTINEL", "SURVIVES").stream()
+    return askSentinels(view, 1, "SENTINEL", "SURVIVES").stream()
         .flatMap(lines -> lines.items().stream())
         .map(Reply::text)
         .toList();
   }
 
-  /** Returns the first reply that is an array with elements. */
-  private static Optional<Reply> askSentinels(ClusterView view, String... command) {
+  /** Returns the first reply that is an array with at least that many elements. */
+  private static Optional<Reply> askSentinels(ClusterView view, int minItems, String... command) {
     for (SentinelView sentinel : view.sentinels()) {
       if (sentinel.reachable()) {
         try (RespClient client =
             RespClient.connect(sentinel.address(), TIMEOUT_MS, view.inventory().access())) {
-          if (client.call(command) instanceof Reply.Many reply && !reply.items().isEmpty()) {
+          if (client.call(command) instanceof Reply.Many reply
+              && reply.items().size() >= minItems) {
             return Optional.of(reply);
           }
         } catch (IOException _) {
