@@ -1,6 +1,7 @@
 package io.vedette.node.machine;
 
 import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryLedger;
 import java.util.function.Supplier;
 
@@ -30,10 +31,13 @@ public final class HeapBudget {
    * The memory that a process may have beside its heap and its values. The manual allows 200 MB,
    * which also cover mapped files and the writes in progress.
    */
-  private static final long ALLOWANCE_BYTES = 168L << 20;
+  private static final long ALLOWANCE_BYTES = 160L << 20;
 
   /** The collector itself exceeds the budget by a few pages, which must never hold writes. */
   private static final long MIN_GAP_BYTES = 8L << 20;
+
+  /** A large heap gets this fraction of its size instead. */
+  private static final int GAP_DIVISOR = 32;
 
   private static final long NEVER = Long.MIN_VALUE;
 
@@ -85,7 +89,9 @@ public final class HeapBudget {
 
     @Override
     public Usage get() {
-      boolean isOverBudget = heap.isOverBudget();
+      // Commands may use the budget of the start, and a memory limit replaces the plan.
+      boolean isOverBudget =
+          MemoryBudgets.LIMIT_BYTES == 0 && heap.exceeds(MemoryLedger.ofProcess().budgets().heap());
       if (heap.offHeapBytes() < SLACK_BYTES && !isOverBudget) {
         return Usage.NEGLIGIBLE;
       }
@@ -100,7 +106,8 @@ public final class HeapBudget {
         ResidentMemory resident = ResidentMemory.read();
         residentBytes =
             residentBytes(
-                resident.sharedBytes() + offHeapBytes,
+                resident.sharedBytes(),
+                offHeapBytes,
                 resident.anonymousBytes() - heap.offHeapBytes());
       }
       long heapBytes = Runtime.getRuntime().totalMemory();
@@ -118,10 +125,13 @@ public final class HeapBudget {
    * Returns the resident memory that counts against the budget. The heap may take what the rest of
    * the process leaves of its allowance. Holding writes would not shrink that rest.
    */
-  static long residentBytes(long heapAndValueBytes, long otherBytes) {
-    return heapAndValueBytes
+  static long residentBytes(long heapBytes, long offHeapBytes, long otherBytes) {
+    // Off-heap values take the place of the gap, because they grow before the heap can shrink.
+    long gapBytes = Math.max(MIN_GAP_BYTES, heapBytes / GAP_DIVISOR) - offHeapBytes;
+    return heapBytes
+        + offHeapBytes
         - HeapCapacity.RESERVE_BYTES
-        - Math.max(MIN_GAP_BYTES, ALLOWANCE_BYTES - otherBytes);
+        - Math.max(gapBytes, ALLOWANCE_BYTES - otherBytes);
   }
 
   /** Changes the size. Writes do not wait for memory that only the new size forbids. */

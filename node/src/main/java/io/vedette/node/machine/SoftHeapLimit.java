@@ -126,18 +126,22 @@ public final class SoftHeapLimit implements ManagedHeap {
   @Override
   public void awaitRoom() {
     if (mayStall && System.nanoTime() - nextStallCheckNs >= 0) {
-      // Once the process is larger than its budget, garbage no longer gets the reserve.
+      // Garbage loses the reserve once the process is larger than its budget. Off-heap values count
+      // twice, so that garbage alone does not make HeapBudget hold writes.
       HeapCapacity current = budget;
       long reserveBytes =
-          Math.clamp(current.reserveBytes() - excessBytes(current), 0, current.reserveBytes());
+          Math.clamp(
+              current.reserveBytes() - Math.max(excessBytes(current), 2 * pageBytes),
+              0,
+              current.reserveBytes());
       stall.awaitRoom(current.heapBytes() + reserveBytes);
       nextStallCheckNs = System.nanoTime() + STALL_CHECK_INTERVAL_NS;
     }
   }
 
-  /** Whether the heap and the off-heap values exceed the budget and its reserve. */
-  boolean isOverBudget() {
-    return excessBytes(budget) > 0;
+  /** Whether the heap and the off-heap values exceed a budget and its reserve. */
+  boolean exceeds(HeapCapacity capacity) {
+    return excessBytes(capacity) > 0;
   }
 
   private long excessBytes(HeapCapacity of) {

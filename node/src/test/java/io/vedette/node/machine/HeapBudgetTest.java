@@ -27,21 +27,21 @@ class HeapBudgetTest {
   }
 
   private boolean holdsWhenResident(long heapMib, long otherMib) {
-    usage = new Usage(0, 0, 0, HeapBudget.residentBytes(heapMib * MIB, otherMib * MIB));
+    usage = new Usage(0, 0, 0, HeapBudget.residentBytes(heapMib * MIB, 0, otherMib * MIB));
     return budget.check(0);
   }
 
   @Test
   void gapsInTheHeapHoldWritesOnlyIfTheProcessExceedsItsPlan() {
-    assertThat(holdsWhenResident(510, 100)).isFalse();
-    assertThat(holdsWhenResident(520, 100)).isTrue();
+    assertThat(holdsWhenResident(505, 100)).isFalse();
+    assertThat(holdsWhenResident(515, 100)).isTrue();
     assertThat(holdsWhenResident(470, 150)).isTrue();
-    assertThat(holdsWhenResident(455, 150)).isFalse();
+    assertThat(holdsWhenResident(460, 150)).isFalse();
   }
 
   @Test
   void memoryOutsideTheHeapAloneHoldsNoWrites() {
-    assertThat(holdsWhenResident(455, 900)).isFalse();
+    assertThat(holdsWhenResident(460, 900)).isFalse();
   }
 
   @Test

@@ -16,6 +16,9 @@ import java.util.stream.Collectors;
 
 /** Builds the JSON description of the cluster for the dashboard. */
 public final class ClusterStatsJson {
+  /** A master holds back up to this much of the stream from a replica that it does not need. */
+  private static final long MAX_BATCH_BYTES = 32 * 1024;
+
   private final SentinelViews views;
   private final Map<String, List<Traffic>> trafficByShard;
 
@@ -71,7 +74,6 @@ public final class ClusterStatsJson {
 
   private Map<String, Object> shard(Shard shard) {
     List<CopyView> copies = views.copies(shard.name());
-    long written = offset(copies.getFirst());
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("name", shard.name());
     json.put("slots", shard.slots().toString());
@@ -83,11 +85,11 @@ public final class ClusterStatsJson {
     json.put("p99Micros", traffic.stream().mapToLong(Traffic::p99Micros).max().orElse(0));
     json.put("oldestWaitMs", traffic.stream().mapToLong(Traffic::oldestWaitMs).max().orElse(0));
     json.put("failedCommands", traffic.stream().mapToLong(Traffic::failedCommands).sum());
-    json.put("copies", copies.stream().map(copy -> copy(shard, copy, written)).toList());
+    json.put("copies", copies.stream().map(copy -> copy(shard, copy, copies.getFirst())).toList());
     return json;
   }
 
-  private Map<String, Object> copy(Shard shard, CopyView copy, long written) {
+  private Map<String, Object> copy(Shard shard, CopyView copy, CopyView master) {
     boolean isMaster = copy.node().equals(shard.master());
     String problemReason =
         copy.report().map(report -> problemReason(isMaster, report)).orElse("no health report yet");
@@ -96,7 +98,13 @@ public final class ClusterStatsJson {
     json.put("down", copy.down());
     json.put("trouble", problemReason);
     json.put("offset", offset(copy));
-    json.put("lag", Math.max(0, written - offset(copy)));
+    long lagBytes = Math.max(0, offset(master) - offset(copy));
+    boolean isCaughtUp =
+        master
+            .report()
+            .filter(it -> it.condition().inSync().caughtUp().contains(copy.node()))
+            .isPresent();
+    json.put("lag", isCaughtUp && lagBytes <= MAX_BATCH_BYTES ? 0 : lagBytes);
     return json;
   }
 

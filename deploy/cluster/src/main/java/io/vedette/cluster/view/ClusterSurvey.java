@@ -6,6 +6,7 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.NoSentinelReachableException;
 import io.vedette.cluster.Parallel;
+import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.SlotTags;
 import io.vedette.cluster.Timeout;
@@ -41,6 +42,9 @@ import java.util.stream.Stream;
  * rounds.
  */
 public final class ClusterSurvey {
+  /** Twice the time for which a master delays a batch of the replication stream. */
+  private static final int BATCH_DELAY_MS = 20;
+
   private static final int TIMEOUT_MS = 2000;
   private static final int PROBE_TIMEOUT_MS = 500;
   private static final int PROBE_KEYS_PER_SHARD = 4;
@@ -168,7 +172,8 @@ public final class ClusterSurvey {
     // Query the master before and after the replicas. The first offset defines "in sync" while
     // clients write; the second keeps replicas from appearing to be ahead of the master.
     CopyInfo before = queryCopyInfo(shard.get("master"));
-    List<CopyInfo> replicas = Parallel.each(shard.get("replicas").items(), this::queryCopyInfo);
+    List<CopyInfo> replicas =
+        Parallel.each(shard.get("replicas").items(), it -> queryReplica(it, before.offsetBytes()));
     return new ShardView(
         shard.get("name").text(),
         shard.get("slots").text(),
@@ -178,6 +183,16 @@ public final class ClusterSurvey {
         replicas,
         Long.parseLong(shard.get("bytes").text()),
         Long.parseLong(shard.get("commands-per-second").text()));
+  }
+
+  /** Asks a replica that is behind once more, because its master may have held back a batch. */
+  private CopyInfo queryReplica(Reply copy, long masterOffsetBytes) {
+    CopyInfo replica = queryCopyInfo(copy);
+    if (!replica.follows() || replica.offsetBytes() >= masterOffsetBytes) {
+      return replica;
+    }
+    PollSleep.ms(BATCH_DELAY_MS);
+    return queryCopyInfo(copy);
   }
 
   private CopyInfo queryCopyInfo(Reply copy) {

@@ -67,8 +67,8 @@ public record ShardView(
     return missing;
   }
 
-  /** Bytes of the stream that a replica has not applied yet. */
+  /** Returns the bytes that a replica lacks of what the master had when the survey began. */
   public long lagBytes(CopyInfo replica) {
-    return Math.max(0, master.offsetBytes() - replica.offsetBytes());
+    return Math.max(0, beforeBytes - replica.offsetBytes());
   }
 }

@@ -92,10 +92,7 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
             copy.random());
     replication.addListener(this);
     copy.clients().onLeave(session -> replication.disconnected(session.id()));
-    copy.messages()
-        .register(
-            ReplicationMessage.class,
-            message -> replication.on(message, copy.clock().monotonicMs()));
+    copy.messages().register(ReplicationMessage.class, this::on);
     copy.messages()
         .register(
             WaitMessage.class,
@@ -117,6 +114,17 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
     } else {
       copy.commands().registerLazily(CommandCategory.ADMIN, registration);
     }
+  }
+
+  private void on(ReplicationMessage message) {
+    long before = lookups();
+    replication.on(message, copy.clock().monotonicMs());
+    // The commands of a master's stream are not readers.
+    seenLookups += lookups() - before;
+  }
+
+  private long lookups() {
+    return copy.keyspace().stats().hits() + copy.keyspace().stats().misses();
   }
 
   public Replication replication() {
@@ -208,27 +216,27 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
   @Override
   public void tick() {
     long nowMs = copy.clock().monotonicMs();
-    own.acceptsBatches = replication.isReplica() && !checkReaders(nowMs);
+    // A priority only breaks ties, and an eager replica is nearly always ahead.
+    own.acceptsBatches =
+        replication.isReplica()
+            && !checkReaders(nowMs)
+            && own.priority == ReplicationSettings.DEFAULT_PRIORITY;
     replication.tick(nowMs);
   }
 
   /** Returns whether clients or further replicas have recently used this copy's data. */
   private boolean checkReaders(long nowMs) {
-    long lookups = copy.keyspace().stats().hits() + copy.keyspace().stats().misses();
-    if (lookups > seenLookups
+    if (lookups() > seenLookups
         || !replication.replicas().attached().isEmpty()
         || copy.clients().connections().stream().anyMatch(ReplicationSubsystem::isReader)) {
       hasReadersUntilMs = nowMs + READERS_MS;
     }
-    seenLookups = lookups;
+    seenLookups = lookups();
     return nowMs < hasReadersUntilMs;
   }
 
   private static boolean isReader(Session client) {
-    return !client.subscriptions().isEmpty()
-        || client.isBlocked()
-        || client.tracker() != null
-        || client.proxy() != null && client.proxy().readGate() != null;
+    return !client.subscriptions().isEmpty() || client.isBlocked() || client.tracker() != null;
   }
 
   @Override

@@ -169,6 +169,35 @@ class ThriftyReplicationSimTest {
   }
 
   @Test
+  void aStalledEagerReplicaIsReplacedEvenIfFullBatchesConfirmTheWrites() {
+    start(3, "in-sync");
+    eagerReplica().freeze();
+    SimRespConnection other = connect();
+    for (int i = 0; i < 20; i++) {
+      other.send(List.of(command("INCR other")), _ -> {});
+      scheduler.runFor(1);
+      call(client, "SET key " + "x".repeat(33_000));
+    }
+    assertThat(timeUs("SET key 1")).isLessThan(1_000);
+  }
+
+  @Test
+  void theLookupsOfReplicatedCommandsAreNotReaders() {
+    start(3, "in-sync");
+    call(client, "COPY key other");
+    writeFor(300);
+    assertThat(countEagerReplicas()).isOne();
+  }
+
+  @Test
+  void aReplicaPriorityKeepsAllReplicasEager() {
+    start(3, "in-sync");
+    eagerReplica().configure("replica-priority", "200");
+    writeFor(300);
+    assertThat(countEagerReplicas()).isEqualTo(2);
+  }
+
+  @Test
   void theFasterReplicaBecomesTheEagerOne() {
     start(3, "in-sync");
     SimNode slow = eagerReplica();
@@ -212,7 +241,7 @@ class ThriftyReplicationSimTest {
         .shardOf("key")
         .replicas()
         .forEach(replica -> call(new SimRespConnection(host, replica.endpoint()), line));
-    writeFor(200);
+    writeFor(300);
     assertThat(countEagerReplicas()).isEqualTo(2);
   }
 }

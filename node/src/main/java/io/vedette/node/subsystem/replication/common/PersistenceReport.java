@@ -10,7 +10,8 @@ import java.util.Optional;
  *
  * @param savedOffset the offset that the last snapshot covers; -1 if there is none, and in mode AOF
  * @param isFailing whether the last write to the disk failed
- * @param acceptsBatches whether the copy only stores the stream, so that its master may delay it
+ * @param acceptsBatches whether the master may delay the stream to the replicas that it does not
+ *     need
  */
 public record PersistenceReport(
     Mode mode, long savedOffset, boolean isFailing, boolean acceptsBatches) {

@@ -12,6 +12,8 @@ import java.util.function.UnaryOperator;
  * use. Confined to the shard's thread.
  */
 public final class ReplicationSettings {
+  public static final int DEFAULT_PRIORITY = 100;
+
   /** {@code masteruser}; empty for none. */
   public String masterUser = "";
 
@@ -28,7 +30,7 @@ public final class ReplicationSettings {
   public boolean serveStaleData = true;
 
   /** {@code replica-priority}; 0: never to be promoted. */
-  public int priority = 100;
+  public int priority = DEFAULT_PRIORITY;
 
   /** {@code replica-announced}. */
   public boolean announced = true;
@@ -71,7 +73,7 @@ public final class ReplicationSettings {
    */
   public boolean acknowledgesAll;
 
-  /** Whether this replica has no clients that would notice a stream that arrives in batches. */
+  /** Whether this replica lets its master send the stream in batches. */
   public boolean acceptsBatches;
 
   /**

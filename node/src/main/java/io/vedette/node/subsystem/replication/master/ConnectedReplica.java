@@ -36,7 +36,6 @@ final class ConnectedReplica {
   private ChildActorsAdapter.Child<ReplicaLinkMessage> link;
 
   private boolean isLoadingSnapshot;
-  private boolean isBatched;
   private long notifiedOffset;
   private long unsentBytes;
   private long sentPayloadBytes;
@@ -202,7 +201,7 @@ final class ConnectedReplica {
     if (offset == notifiedOffset) {
       return true;
     }
-    if (offset - notifiedOffset < batchBytes && isBatched()) {
+    if (offset - notifiedOffset < batchBytes && progress.isBatched()) {
       return false;
     }
     LogReader cursor = progress.reader();
@@ -211,15 +210,6 @@ final class ConnectedReplica {
     }
     notifiedOffset = offset;
     return true;
-  }
-
-  void setBatched(boolean isBatched) {
-    this.isBatched = isBatched;
-  }
-
-  /** Whether {@link ThriftyReplication} may delay this replica's stream. */
-  boolean isBatched() {
-    return isBatched && progress.acceptsBatches();
   }
 
   void endCatchUp() {

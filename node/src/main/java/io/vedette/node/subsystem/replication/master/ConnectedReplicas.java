@@ -326,22 +326,6 @@ public final class ConnectedReplicas implements Downstream {
     return hasUnsentBatch;
   }
 
-  /** Chooses the replicas behind an offset for batches; returns whether there are any. */
-  boolean batchBehind(long offset) {
-    for (ConnectedReplica member : members.values()) {
-      member.setBatched(member.progress.heldOffset(false) < offset);
-    }
-    return batchedCount() > 0;
-  }
-
-  int batchedCount() {
-    int count = 0;
-    for (ConnectedReplica member : members.values()) {
-      count += member.isBatched() ? 1 : 0;
-    }
-    return count;
-  }
-
   public void tick(int streamDatabase, boolean streamIsOurs, long nowMs) {
     fullResyncs.tick(streamDatabase, streamIsOurs, nowMs);
     boolean keepAlive = nowMs - lastKeepAliveMs >= 1000;

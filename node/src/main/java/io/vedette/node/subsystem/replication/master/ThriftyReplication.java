@@ -34,6 +34,7 @@ public final class ThriftyReplication {
   private final ConnectedReplicas replicas;
   private final ReplicationPort port;
   private final Predicate<ReplicaProgress> isVoter;
+  private final Predicate<ReplicaProgress> isEagerVoter;
 
   /** The number of replicas that must be eager in this period; 0 for all. */
   private int eagerCount;
@@ -62,6 +63,7 @@ public final class ThriftyReplication {
     this.replicas = replicas;
     this.port = port;
     this.isVoter = quorum::isSteadyVoter;
+    this.isEagerVoter = isVoter.and(replica -> !replica.isBatched());
   }
 
   /** Records a wait that needs the acknowledgments of this many voters. */
@@ -75,20 +77,21 @@ public final class ThriftyReplication {
   /** Sends to all replicas from the end of this message until the next period. */
   public void suspend() {
     eagerCount = 0;
+    awaitedOffset = 0;
     isBatching = false;
   }
 
   /** Chooses the eager replicas, if an acknowledgment has left others behind. */
   public void onAck(long nowMs) {
     if (!isBatching && eagerCount > 0) {
-      long offset = heldOffset();
-      isBatching = offset >= awaitedOffset && replicas.batchBehind(offset);
+      long offset = heldOffset(isVoter);
+      isBatching = offset >= awaitedOffset && replicas.offsets().batchBehind(offset);
       flushedMs = nowMs;
     }
   }
 
-  private long heldOffset() {
-    return replicas.offsets().offsetHeldBy(eagerCount, false, isVoter);
+  private long heldOffset(Predicate<ReplicaProgress> isSelected) {
+    return replicas.offsets().offsetHeldBy(eagerCount, false, isSelected);
   }
 
   /** Tells the links about the log's new bytes. Called after each message. */
@@ -112,7 +115,7 @@ public final class ThriftyReplication {
     if (!isBatching) {
       return;
     }
-    isBatching = heldOffset() >= awaitedOffset;
+    isBatching = heldOffset(isEagerVoter) >= awaitedOffset;
     hedgeMs =
         Math.clamp(
             hedgeMs * (isBatching ? ON_TIME_FACTOR : LATE_FACTOR), MIN_HEDGE_MS, MAX_BATCH_MS);
@@ -129,7 +132,9 @@ public final class ThriftyReplication {
       return;
     }
     boolean isBusy = appends * 1000 >= state.settings().minThriftyAppendsPerSecond * periodMs;
-    int count = isBusy && neededReplicas != ALL_REPLICAS && !state.isReplica() ? neededReplicas : 0;
+    boolean mayBatch =
+        isBusy && neededReplicas != ALL_REPLICAS && replicas.offsets().allAcceptBatches();
+    int count = mayBatch ? neededReplicas : 0;
     isBatching &= count == eagerCount;
     eagerCount = count;
     periodStartMs = nowMs;
@@ -138,7 +143,7 @@ public final class ThriftyReplication {
   }
 
   /** Returns the number of replicas that get the stream in batches. */
-  public int batchedReplicas() {
-    return isBatching ? replicas.batchedCount() : 0;
+  public long batchedReplicas() {
+    return isBatching ? replicas.attached().stream().filter(ReplicaProgress::isBatched).count() : 0;
   }
 }
