@@ -56,15 +56,7 @@ public final class PendingChanges {
     if (!version.isNewerThan(ledger.committed().version()) || proposals.containsKey(version)) {
       return;
     }
-    Topology accepted = ledger.accepted();
-    if (proposal.changes().isPresent()) {
-      hold(version, restoreCauses(proposal.changes().get(), nowMs), nowMs);
-    } else if (proposals.containsKey(accepted.version())
-        && accepted.at(version).equals(proposal.topology())) {
-      // A leader of release 0.7 sends no changes. They are known only if it repeats a proposal,
-      // because this sentinel may have missed the topology on which any other is based.
-      hold(version, adopt(accepted, nowMs), nowMs);
-    }
+    proposal.changes().ifPresent(sent -> hold(version, restoreCauses(sent, nowMs), nowMs));
   }
 
   /** Fills in the causes that a restarted leader has lost. */

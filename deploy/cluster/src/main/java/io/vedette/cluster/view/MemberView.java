@@ -30,14 +30,13 @@ public record MemberView(String release, String state, long forMs, String zone) 
       for (Reply member : report.members()) {
         Map<String, Reply> fields = member.fields();
         for (Reply role : fields.get("roles").items()) {
-          views.merge(
-              key(role.text(), fields.get("name").text()), of(report, fields), MemberView::newer);
+          views.merge(key(role.text(), fields.get("name").text()), of(fields), MemberView::newer);
         }
       }
       // A restarted process replaces the former member of the same name.
       for (Reply process : report.processes()) {
         Map<String, Reply> fields = process.fields();
-        views.put(key(fields.get("role").text(), fields.get("name").text()), of(report, fields));
+        views.put(key(fields.get("role").text(), fields.get("name").text()), of(fields));
       }
       views.values().removeIf(view -> view.state.equals(NONE.state));
       views.forEach((key, view) -> latest.merge(key, view, MemberView::newer));
@@ -50,7 +49,7 @@ public record MemberView(String release, String state, long forMs, String zone) 
         if (fields.get("alive").equals(new Reply.Number(1))) {
           latest.merge(
               key(fields.get("role").text(), fields.get("name").text()),
-              of(report, fields),
+              of(fields),
               (known, heard) ->
                   new MemberView(heard.release, known.state, known.forMs, known.zone));
         }
@@ -59,10 +58,10 @@ public record MemberView(String release, String state, long forMs, String zone) 
     return latest;
   }
 
-  private static MemberView of(SentinelReport report, Map<String, Reply> fields) {
+  private static MemberView of(Map<String, Reply> fields) {
     return fields.get("membership-ms") instanceof Reply.Number(long forMs)
         ? new MemberView(
-            report.release(fields),
+            fields.get("release").text(),
             fields.get("membership").text(),
             forMs,
             fields.getOrDefault("zone", new Reply.Nil()).text())

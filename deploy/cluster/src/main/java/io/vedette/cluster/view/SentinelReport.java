@@ -10,7 +10,6 @@ import io.vedette.cluster.NoSentinelReachableException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
-import io.vedette.control.message.ProcessRelease;
 import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.slot.KeyPlacement;
@@ -56,9 +55,6 @@ record SentinelReport(
 
   static final int TIMEOUT_MS = 2000;
 
-  /** Tells release 0.6 from 0.5, whose version number it reports. */
-  private static final String DIRECTIVE_OF_0_6 = "majority-election-after-milliseconds";
-
   /** Queries a sentinel. A connection failure is returned as a result, not thrown. */
   static SentinelReport ask(Address sentinel, ClientAccess access) {
     try (RespClient client = RespClient.connect(sentinel, TIMEOUT_MS, access)) {
@@ -92,9 +88,7 @@ record SentinelReport(
           UpgradeView.of(replyFields.get("upgrade")),
           ReshardClient.moves(replyFields),
           placement(replyFields),
-          client
-              .call("SENTINEL", "CONFIG", "GET", "shards", "replicas", DIRECTIVE_OF_0_6)
-              .fields());
+          client.call("SENTINEL", "CONFIG", "GET", "shards", "replicas").fields());
     } catch (IOException e) {
       return silent(sentinel, !ConnectionFailure.isUnresponsive(e), String.valueOf(e.getMessage()));
     }
@@ -131,14 +125,6 @@ record SentinelReport(
   /** Returns the report of the sentinel with the newest topology; empty if none has answered. */
   static Optional<SentinelReport> newest(List<SentinelReport> reports) {
     return reports.stream().filter(SentinelReport::isReachable).max(AGE);
-  }
-
-  /** Returns the release of one of the {@link #processes} or {@link #members}. */
-  String release(Map<String, Reply> process) {
-    String reported = process.get("release").text();
-    return reported.equals("0.5.0") && settings.containsKey(DIRECTIVE_OF_0_6)
-        ? ProcessRelease.RELEASE_0_6.version()
-        : reported;
   }
 
   boolean isReachable() {

@@ -25,10 +25,7 @@ public record UpgradeView(
     Map<String, String> missingDefaults,
     boolean acceptsForeignKeys) {
 
-  private static final List<String> NO_UPGRADED_SENTINEL =
-      List.of("no sentinel that responds is upgraded");
-
-  /** Reads the field {@code upgrade} of {@code SENTINEL TOPOLOGY}, which release 0.6 lacks. */
+  /** Reads the field {@code upgrade} of {@code SENTINEL TOPOLOGY}; empty if it is missing. */
   static Optional<UpgradeView> of(Reply reply) {
     if (reply == null) {
       return Optional.empty();
@@ -52,21 +49,8 @@ public record UpgradeView(
 
   /** Returns the state according to the newest topology; empty if no sentinel has one. */
   static Optional<UpgradeView> newest(List<SentinelReport> reports) {
-    List<SentinelReport> informed = reports.stream().filter(it -> it.epoch() > 0).toList();
-    return SentinelReport.newest(informed.stream().filter(it -> it.upgrade().isPresent()).toList())
-        .or(() -> SentinelReport.newest(informed))
-        .map(
-            it ->
-                it.upgrade()
-                    .orElse(
-                        new UpgradeView(
-                            FeatureLevel.RELEASE_0_6,
-                            FeatureLevel.SUPPORTED,
-                            false,
-                            0,
-                            NO_UPGRADED_SENTINEL,
-                            Map.of(),
-                            false)));
+    return SentinelReport.newest(reports.stream().filter(it -> it.epoch() > 0).toList())
+        .flatMap(SentinelReport::upgrade);
   }
 
   /** Returns whether the previous release can run at this level. */
@@ -80,9 +64,6 @@ public record UpgradeView(
   }
 
   public String summary() {
-    if (waitingFor.equals(NO_UPGRADED_SENTINEL)) {
-      return "feature level " + level + "; sentinels of 0.6 cannot show a hold";
-    }
     return "feature level "
         + level
         + (isHeld ? ", held until 'vedette upgrade finish'" : "")

@@ -9,21 +9,6 @@ import org.junit.jupiter.api.Test;
 
 class UpgradeViewTest {
   @Test
-  void noHoldIsSuggestedWhileEverySentinelRunsThePreviousRelease() {
-    List<String> waitingFor = List.of("no sentinel that responds is upgraded");
-    UpgradeView view =
-        new UpgradeView(
-            FeatureLevel.RELEASE_0_6,
-            FeatureLevel.SUPPORTED,
-            false,
-            0,
-            waitingFor,
-            Map.of(),
-            false);
-    assertThat(view.summary()).doesNotContain("upgrade hold");
-  }
-
-  @Test
   void aRollbackNeedsAHold() {
     UpgradeView view =
         new UpgradeView(

@@ -210,13 +210,13 @@ class ProxyConfigCommandsTest {
   }
 
   @Test
-  void unsetGivesEarlierReleasesTheConfiguredValue() {
+  void unsetPublishesTheConfiguredValue() {
     client.send("CONFIG UNSET Lua-Time-Limit");
     proxy.accept();
     assertThat(proxy.link(0).received()).isEqualTo("VEDETTE UNSET busy-reply-threshold");
     proxy.link(0).reply("$25|busy-reply-threshold 5000");
     proxy.accept();
-    proxy.link(0).reply("-ERR unknown subcommand 'UNSET'. Try VEDETTE HELP.");
+    proxy.link(0).reply("$25|busy-reply-threshold 5000");
     proxy.link(1).reply("$25|busy-reply-threshold 5000");
     assertThat(client.replies()).isEqualTo("+OK");
     assertThat(proxy.told).isEqualTo(Map.of("busy-reply-threshold", "removed: 5000"));

@@ -8,7 +8,6 @@ import io.vedette.node.proxy.upstream.queue.UnconfirmedWrites;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.reads.ReadFrom;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The session state that accompanies a client connection when it is handed off to a new proxy
@@ -43,11 +42,6 @@ public record SessionSnapshot(
     boolean touchesKeys,
     List<String> unapplied,
     boolean isReadOnly) {
-
-  public SessionSnapshot {
-    // Release 0.6 does not send this field.
-    unapplied = Objects.requireNonNullElse(unapplied, shards);
-  }
 
   /** Captures the state that another process needs to continue a session. */
   public static SessionSnapshot capture(ProxySession session) {
@@ -91,12 +85,12 @@ public record SessionSnapshot(
         in.readList(WireReader::readString),
         in.readList(WireReader::readString),
         in.readLong(),
-        in.hasMore() ? ConfirmPolicy.of(in.readString()).orElse(null) : null,
-        in.hasMore() && in.readBoolean(),
-        in.hasMore() ? ReadFrom.of(in.readString()).orElse(null) : null,
-        !in.hasMore() || in.readBoolean(),
-        in.hasMore() ? in.readList(WireReader::readString) : null,
-        in.hasMore() && in.readBoolean());
+        ConfirmPolicy.of(in.readString()).orElse(null),
+        in.readBoolean(),
+        ReadFrom.of(in.readString()).orElse(null),
+        in.readBoolean(),
+        in.readList(WireReader::readString),
+        in.readBoolean());
   }
 
   public byte[] toBytes() {

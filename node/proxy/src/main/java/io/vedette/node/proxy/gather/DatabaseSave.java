@@ -176,12 +176,7 @@ public final class DatabaseSave {
 
     private void onError(String shard, byte[] reply) {
       String error = new String(reply, StandardCharsets.UTF_8).strip();
-      if (ShardError.isUnknownSubcommand(reply)) {
-        end(
-            "-ERR cannot save "
-                + shard
-                + ": its master runs an earlier release; finish the upgrade");
-      } else if (ErrorCode.startOf(error.substring(1)).equals(Optional.of(ErrorCode.ERR))) {
+      if (ErrorCode.startOf(error.substring(1)).equals(Optional.of(ErrorCode.ERR))) {
         end("-ERR cannot save " + shard + ":" + error.substring(error.indexOf(' ')));
       } else if (place == null || ShardError.of(reply, 0, reply.length) == ShardError.COUNTING) {
         // An acknowledged BGSAVE has no client that could retry.

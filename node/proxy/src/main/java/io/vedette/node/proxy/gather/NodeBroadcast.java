@@ -134,9 +134,7 @@ public final class NodeBroadcast {
               if (reply[0] != '-') {
                 publishAction.ifPresent(action -> action.accept(reply));
               }
-              if (ShardError.isUnknownSubcommand(reply)) {
-                place.fail("ERR " + first.node + " runs an earlier release; finish the upgrade");
-              } else if (reply[0] == '-') {
+              if (reply[0] == '-') {
                 place.answer(reply);
               } else if (nodes.size() == 1) {
                 place.answer(OK);
@@ -155,8 +153,7 @@ public final class NodeBroadcast {
 
   /** Whether the node has missed the request, but will apply the published change. */
   private static boolean isMissed(byte[] reply) {
-    return ShardError.isUnknownSubcommand(reply)
-        || new String(reply, StandardCharsets.UTF_8).startsWith(ShardState.UNREACHED);
+    return new String(reply, StandardCharsets.UTF_8).startsWith(ShardState.UNREACHED);
   }
 
   private void onReply(Asked node, byte[] reply) {

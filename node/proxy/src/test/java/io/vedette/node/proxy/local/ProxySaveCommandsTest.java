@@ -69,14 +69,6 @@ class ProxySaveCommandsTest {
   }
 
   @Test
-  void aMasterOfAnEarlierReleaseFailsTheCommand() {
-    start("BGSAVE");
-    answer("VEDETTE SAVE 100", ":3", "-ERR unknown subcommand 'SAVE'. Try VEDETTE HELP.");
-    assertThat(client.replies())
-        .startsWith("-ERR cannot save shard-1: its master runs an earlier release");
-  }
-
-  @Test
   void syncOfSeveralShardsNamesTheBackupCommand() {
     proxy.topology(topology(2, 1, 1));
     assertThat(client.send("SYNC").replies()).startsWith("-ERR").contains("vedette backup");

@@ -113,12 +113,6 @@ public enum ShardError {
     return retry == Retry.ALWAYS || retry == Retry.FOR_THE_PROXY;
   }
 
-  /** Whether a reply shows that the copy's release lacks the subcommand. */
-  public static boolean isUnknownSubcommand(byte[] reply) {
-    return ReplyBytes.startsWith(
-        ReplyBytes.ascii("-ERR unknown subcommand"), reply, 0, reply.length);
-  }
-
   /** Whether a reply that is {@link #REFUSED} concerns only writes. */
   public static boolean refusesOnlyWrites(byte[] bytes, int from, int to) {
     return ReplyBytes.startsWith(AWAITS_HANDOVER, bytes, from, to);
