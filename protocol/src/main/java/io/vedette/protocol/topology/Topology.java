@@ -156,11 +156,6 @@ public record Topology(
     return shard(shardName).map(shard -> shard.masterCopy().endpoint());
   }
 
-  /** Returns the RESP endpoint of the master that owns {@code slot}. */
-  public Optional<Endpoint> masterOfSlot(int slot) {
-    return shardOfSlot(slot).map(shard -> shard.masterCopy().endpoint());
-  }
-
   /** Returns the shards that have a copy on {@code node}, in shard order. */
   public List<Shard> shardsOn(String node) {
     List<Shard> hosted = new ArrayList<>();

@@ -28,7 +28,8 @@ class TopologyTest {
     for (int slot = 0; slot < SlotRange.SLOTS; slot++) {
       assertThat(topology.shardOfSlot(slot).orElseThrow().slots().contains(slot)).isTrue();
     }
-    assertThat(topology.masterOfSlot(16_383)).contains(new Endpoint("h", 7_002));
+    assertThat(topology.shardOfSlot(16_383).map(it -> it.masterCopy().endpoint()))
+        .contains(new Endpoint("h", 7_002));
     assertThat(Topology.none().shardOfSlot(0)).isEmpty();
   }
 

@@ -6,10 +6,6 @@ import io.vedette.lua.runtime.SourceLocation.Level;
 public final class Arguments {
   private Arguments() {}
 
-  public static boolean isNone(Object[] arguments, int index) {
-    return index >= arguments.length;
-  }
-
   public static boolean isNoneOrNil(Object[] arguments, int index) {
     return index >= arguments.length || arguments[index] == null;
   }
@@ -40,10 +36,6 @@ public final class Arguments {
       throw wrongType(arguments, index, "number");
     }
     return number;
-  }
-
-  public static double number(Object[] arguments, int index, double missing) {
-    return isNoneOrNil(arguments, index) ? missing : number(arguments, index);
   }
 
   /** Truncates a number to 32 bits, as C Lua does for most indexes. */

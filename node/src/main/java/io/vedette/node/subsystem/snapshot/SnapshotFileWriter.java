@@ -32,10 +32,6 @@ final class SnapshotFileWriter {
   private long bytes;
   private long syncedBytes;
 
-  SnapshotFileWriter(Path target, Path temporary, SnapshotSettings settings) {
-    this(new SnapshotTarget(target, false), temporary, settings, DiskStep.NONE);
-  }
-
   SnapshotFileWriter(
       SnapshotTarget target, Path temporary, SnapshotSettings settings, DiskStep createDirectory) {
     this.createDirectory = createDirectory;

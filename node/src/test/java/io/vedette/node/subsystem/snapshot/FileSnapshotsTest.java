@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.protocol.rdb.RdbDraft;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.error.RdbException;
+import io.vedette.runtime.file.DiskStep;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
@@ -331,7 +332,10 @@ class FileSnapshotsTest {
     Open(SnapshotTarget target, long number, SnapshotSettings settings) {
       this.writer =
           new SnapshotFileWriter(
-              target.path(), TemporaryFiles.nextSiblingPath(target.path()), settings);
+              new SnapshotTarget(target.path(), false),
+              TemporaryFiles.nextSiblingPath(target.path()),
+              settings,
+              DiskStep.NONE);
       this.number = number;
       enqueue(writer::open);
     }

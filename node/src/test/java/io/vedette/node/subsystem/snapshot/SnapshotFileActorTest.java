@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import io.vedette.runtime.file.DiskStep;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -29,9 +30,10 @@ class SnapshotFileActorTest {
   void anErrorIsReportedAsAFailure() {
     SnapshotFileWriter writer =
         new SnapshotFileWriter(
-            directory.resolve("dump.rdb"),
+            new SnapshotTarget(directory.resolve("dump.rdb"), false),
             directory.resolve("temp-1-1.rdb"),
-            SnapshotSettings.DEFAULT);
+            SnapshotSettings.DEFAULT,
+            DiskStep.NONE);
     ActorRef<SnapshotFileActor.Command> actor =
         kit.spawn(
             SnapshotFileActor.create(
@@ -54,7 +56,9 @@ class SnapshotFileActorTest {
   void everyFailureIsReportedAndLeavesNoFile() {
     Path target = directory.resolve("dump.rdb");
     Path temporary = directory.resolve("temp-1-1.rdb");
-    SnapshotFileWriter writer = new SnapshotFileWriter(target, temporary, SnapshotSettings.DEFAULT);
+    SnapshotFileWriter writer =
+        new SnapshotFileWriter(
+            new SnapshotTarget(target, false), temporary, SnapshotSettings.DEFAULT, DiskStep.NONE);
     ActorRef<SnapshotFileActor.Command> actor =
         kit.spawn(SnapshotFileActor.create(writer, 7, shard.getRef()::tell));
     actor.tell(new SnapshotFileActor.Write(null));

@@ -69,10 +69,6 @@ public record ArchivedConfiguration(
     removedSettings = Map.copyOf(removedSettings);
   }
 
-  public ArchivedConfiguration(Map<String, String> users, Map<String, String> settings) {
-    this(users, settings, Map.of());
-  }
-
   /** Whether a setting must not be copied to another cluster. */
   public static boolean isLocal(String setting) {
     return LOCAL.contains(setting) || setting.startsWith(SettingOverrides.PROXY_PREFIX);

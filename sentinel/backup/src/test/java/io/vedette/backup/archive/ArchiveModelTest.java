@@ -140,7 +140,7 @@ class ArchiveModelTest {
       ModelShard shard = shards.get(name);
       int shared = Math.max(0, shard.data.length() - random.nextInt(20));
       String history = text(40);
-      files.writeBranch(new HistoryBranch(nowMs, shard.history, history, shared));
+      files.writeBranch(new HistoryBranch(nowMs, shard.history, history, shared, 0));
       shard.cuts.forEach(cut -> cut.isDiscarded |= cut.data.get(name).length() > shared);
       shard.history = history;
       shard.data = shard.data.substring(0, shared);

@@ -74,7 +74,8 @@ class CutRecorderTest {
   void aChangeOfUsersStartsANewCutInAnIdleDatabase() throws Exception {
     BackupStorage storage = new MapStorage();
     CutRecorder recorder = resumedRecorder(storage);
-    recorder.setConfiguration(2_000, new ArchivedConfiguration(Map.of("a", "on"), Map.of()));
+    recorder.setConfiguration(
+        2_000, new ArchivedConfiguration(Map.of("a", "on"), Map.of(), Map.of()));
     recorder.add(cut(2_000, "0-1"));
 
     recorder.record(3_000);

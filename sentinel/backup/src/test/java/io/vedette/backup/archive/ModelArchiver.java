@@ -78,7 +78,7 @@ public final class ModelArchiver {
     ModelStream shard = shards.get(random.nextInt(shards.size()));
     int shared = Math.max(0, shard.data.length() - lostBytes);
     String history = text(40);
-    files.writeBranch(new HistoryBranch(clockMs.getAsLong(), shard.history, history, shared));
+    files.writeBranch(new HistoryBranch(clockMs.getAsLong(), shard.history, history, shared, 0));
     shard.history = history;
     shard.data = shard.data.substring(0, shared);
     shard.stored = Math.min(shard.stored, shared);

@@ -7,9 +7,4 @@ package io.vedette.backup.archive.catalog;
  * @param sharedBytes the offset up to which both histories have the same bytes
  * @param term the term of the site that recorded the branch
  */
-public record HistoryBranch(long timeMs, String from, String to, long sharedBytes, long term) {
-  /** Creates a branch of a database that has never promoted a standby. */
-  public HistoryBranch(long timeMs, String from, String to, long sharedBytes) {
-    this(timeMs, from, to, sharedBytes, 0);
-  }
-}
+public record HistoryBranch(long timeMs, String from, String to, long sharedBytes, long term) {}

@@ -114,7 +114,7 @@ class RecoveryCatalogTest {
   void aFlushThatAFailoverDiscardedIsNotListed() throws IOException {
     cut(1_000, 1_000, 10);
     cut(1_500, 1_500, 20, flush(0, 15));
-    branches.add(new HistoryBranch(2_000, "a", "c", 12));
+    branches.add(new HistoryBranch(2_000, "a", "c", 12, 0));
     assertThat(catalog().flushes()).isEmpty();
   }
 

@@ -8,8 +8,8 @@ import io.vedette.store.type.stream.entry.StreamId;
  * with each ID; a consumer's tree stores only IDs. Insertion, lookup and removal take logarithmic
  * time.
  *
- * <p>{@link #freeze} and {@link #copy} share all nodes by copy-on-write: a node from an older epoch
- * than the tree's is cloned before it changes. Confined to one thread.
+ * <p>{@link #copy} shares all nodes by copy-on-write: a node from an older epoch than the tree's is
+ * cloned before it changes. Confined to one thread.
  */
 public final class PendingTree {
   /** The consumer number for an ID that is not in the tree. */
@@ -289,12 +289,6 @@ public final class PendingTree {
   }
 
   // ---- sharing
-
-  /** Returns a cursor over a point-in-time view of all IDs. */
-  PendingCursor freeze() {
-    epoch++;
-    return first();
-  }
 
   /** Returns a copy in constant time. {@code sum} must already include its memory. */
   PendingTree copy(HeapUse sum) {

@@ -83,7 +83,7 @@ class PendingTreeTest {
         check();
       }
       if (i % 2_000 == 0) {
-        PendingCursor at = random.nextBoolean() ? tree.freeze() : tree.copy(new HeapUse(0)).first();
+        PendingCursor at = tree.copy(new HeapUse(0)).first();
         views.add(new View(at, new TreeMap<>(model)));
       }
     }
