@@ -111,4 +111,12 @@ public record ScanOptions(long count, byte[] pattern, String type, boolean names
     reply.bulkLong(0);
     reply.array(0);
   }
+
+  /** Writes a scan result whose elements are already encoded in {@code found}. */
+  public static void reply(ReplyBuffer reply, long nextCursor, int elements, ReplyBuffer found) {
+    reply.array(2);
+    reply.bulkLong(nextCursor);
+    reply.array(elements);
+    reply.raw(found.bytes(), 0, found.size());
+  }
 }

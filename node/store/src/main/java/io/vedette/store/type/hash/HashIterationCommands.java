@@ -79,10 +79,6 @@ final class HashIterationCommands {
         };
     Form form = options.namesOnly() ? Form.NAME : Form.NAME_AND_VALUE;
     long next = hash.scan(cursor, options.count(), new FieldReplies(found, form, filter));
-    ReplyBuffer reply = x.reply();
-    reply.array(2);
-    reply.bulkLong(next);
-    reply.array(elements[0]);
-    reply.raw(found.bytes(), 0, found.size());
+    ScanOptions.reply(x.reply(), next, elements[0], found);
   }
 }

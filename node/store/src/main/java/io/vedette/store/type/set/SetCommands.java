@@ -85,10 +85,6 @@ public final class SetCommands {
                 members[0]++;
               }
             });
-    ReplyBuffer reply = x.reply();
-    reply.array(2);
-    reply.bulkLong(next);
-    reply.array(members[0]);
-    reply.raw(found.bytes(), 0, found.size());
+    ScanOptions.reply(x.reply(), next, members[0], found);
   }
 }

@@ -49,11 +49,7 @@ final class ZSetIterationCommands {
                 }
               }
             });
-    ReplyBuffer reply = x.reply();
-    reply.array(2);
-    reply.bulkLong(next);
-    reply.array(elements[0]);
-    reply.raw(found.bytes(), 0, found.size());
+    ScanOptions.reply(x.reply(), next, elements[0], found);
   }
 
   static void randMember(Execution x) {
