@@ -159,7 +159,7 @@ class ReplicaLinkTest {
     receive(
         "replconf ack 9 fack 9 capa vedette-disk:off:-1:ok\r\nPSYNC ? -1\r\nSYNC\r\n"
             + "REPLCONF GETACK *\r\nREPLCONF ACK 8 FACK 3 later option\r\nREPLCONF ACK x\r\n");
-    PersistenceReport report = new PersistenceReport(PersistenceReport.Mode.OFF, -1, false, true);
+    PersistenceReport report = new PersistenceReport(PersistenceReport.Mode.OFF, -1, false, false);
     assertThat(shard.getAllReceived())
         .containsExactly(new ReplicaAck(SESSION, 9, 3, Optional.of(report)));
     assertThat(socket.take()).isEmpty();
