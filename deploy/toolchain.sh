@@ -30,7 +30,7 @@ jdk_major() {
 
 find_java() {
   local home on_path major installed=
-  # conda-forge's JDK comes last, because its jlink cannot build a package's runtime.
+  # conda-forge's JDK comes last, because its packages are larger.
   [ ! -f "$toolchain/.complete" ] || installed=$toolchain/lib/jvm
   on_path=$(type -P java) && on_path=$(readlink -f "$on_path") && on_path=${on_path%/bin/java}
   for home in "${JAVA_HOME:-}" "${on_path:-}" /usr/lib/jvm/* /usr/java/* /opt/jdk* /opt/java/* \

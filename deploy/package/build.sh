@@ -100,11 +100,18 @@ strip_symbols() {
 }
 
 link_runtime() {
-  [ -x "$java_home/bin/jlink" ] || die "$java_home has no jlink: install a full JDK $java_release"
-  "$java_home/bin/jlink" --add-modules "$runtime_modules" --no-header-files --no-man-pages --output "$1" >&2 ||
-    die "could not build the Java runtime from $java_home. Some JDKs, such as conda-forge's, lack the files for jlink. To install Temurin, run:
+  "$java_home/bin/jlink" --add-modules "$runtime_modules" --no-header-files --no-man-pages --output "$1" >&2 && return
+  say "jlink cannot build a minimal runtime from $java_home, so the package gets a copy of the JDK and is larger. To install Temurin, run:
     $(print_jdk_download)"
+  copy_runtime "$1" || die "could not copy the Java runtime from $java_home"
 }
+
+# For a JDK without the files for jlink, such as conda-forge's. Leaves out what only compilers and desktop programs need.
+copy_runtime() (
+  rm -rf "$1" && mkdir -p "$1/bin" && cd "$java_home" || exit
+  cp -rL conf legal lib release "$1/" && cp -L bin/{java,jcmd,jfr,jinfo,jmap,jps,jstack,jstat,keytool} "$1/bin/" && cd "$1/lib" || exit
+  rm -rf src.zip ct.sym fonts server/*.jsa lib{awt*,fontmanager,freetype,javajpeg,jawt,jsound,lcms,mlib_image,splashscreen}.so
+)
 
 # Netty takes native code from there, and else writes it to /tmp at each start, where it may not be able to.
 unpack_natives() {
@@ -128,7 +135,7 @@ set_times() {
 # TARBALL VERSION DIRECTORY
 build_deb() {
   # A snapshot (1.0-SNAPSHOT) is older than its release: that is what ~ says.
-  local arch version=${2/-/\~} root=$3/package/deb docs file glibc
+  local arch version=${2/-/\~} root=$3/package/deb docs file glibc libraries=
   arch=$(dpkg --print-architecture)
   docs=$root/usr/share/doc/vedette
   file=$3/vedette_${version}_$arch.deb
@@ -145,7 +152,9 @@ build_deb() {
     "$(sed -n 's/^Maintainer: //p' "$home/deploy/package/debian/control")" "$(date -Rud "@$(source_time)")" |
     gzip -9n >"$docs/changelog.gz"
   glibc=$(grep -rahoE 'GLIBC_2\.[0-9]+' "$root/usr/lib/vedette/runtime" | sort -uV | tail -n 1)
-  sed -e "s/@VERSION@/$version/" -e "s/@ARCHITECTURE@/$arch/" -e "s/@GLIBC@/${glibc#GLIBC_}/" \
+  # Temurin links these libraries statically.
+  ! grep -qF libz.so.1 "$root/usr/lib/vedette/runtime/lib/libjli.so" || libraries=', libstdc++6, zlib1g'
+  sed -e "s/@VERSION@/$version/" -e "s/@ARCHITECTURE@/$arch/" -e "s/@GLIBC@)/${glibc#GLIBC_})$libraries/" \
     -e "s/@INSTALLED_KILOBYTES@/$(du -sk "$root/usr" | cut -f1)/" "$home/deploy/package/debian/control" >"$root/DEBIAN/control"
   set_times "$root"
   # Level 9 takes six times as long on the startup caches, and saves only 4%.
