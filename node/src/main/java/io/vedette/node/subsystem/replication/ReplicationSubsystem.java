@@ -221,6 +221,7 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
         replication.isReplica()
             && !checkReaders(nowMs)
             && own.priority == ReplicationSettings.DEFAULT_PRIORITY;
+    seenLookups = lookups();
     replication.tick(nowMs);
   }
 
@@ -231,7 +232,6 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
         || copy.clients().connections().stream().anyMatch(ReplicationSubsystem::isReader)) {
       hasReadersUntilMs = nowMs + READERS_MS;
     }
-    seenLookups = lookups();
     return nowMs < hasReadersUntilMs;
   }
 

@@ -190,6 +190,18 @@ class ThriftyReplicationSimTest {
   }
 
   @Test
+  void theReadsOfAFormerMasterDoNotKeepItEager() {
+    start(3, "in-sync");
+    call(client, "GET key");
+    writeFor(200);
+    cluster.sentinels().getFirst().requestFailover(shard);
+    assertThat(scheduler.runUntil(() -> replication().isReplica(), TIMEOUT_MS)).isTrue();
+    master = cluster.node(cluster.shardOf("key").master());
+    writeFor(1_000);
+    assertThat(countEagerReplicas()).isOne();
+  }
+
+  @Test
   void aReplicaPriorityKeepsAllReplicasEager() {
     start(3, "in-sync");
     eagerReplica().configure("replica-priority", "200");
