@@ -14,7 +14,9 @@ import java.util.concurrent.TimeUnit;
  * <p>Confined to the loop's thread. All instances share one timer thread that only wakes loops.
  */
 final class LoopTimer {
-  /** Shorter delays use the kernel's timer, which is more precise. */
+  /**
+   * Shorter delays use the kernel's timer, which is more precise, unless a wake-up is scheduled.
+   */
   private static final long SOON_NANOS = 2_000_000;
 
   /** With fewer waits per deadline, the loop is nearly idle and the kernel's timer is cheaper. */
@@ -73,7 +75,7 @@ final class LoopTimer {
     waits = atNanos == awaited ? Math.min(waits + 1, FEW_WAITS) : 0;
     awaited = atNanos;
     boolean isInTime = isSet && setFor <= atNanos;
-    if (inNanos < SOON_NANOS || waits < FEW_WAITS && !isInTime) {
+    if (!isInTime && (inNanos < SOON_NANOS || waits < FEW_WAITS)) {
       return false;
     }
     if (!isInTime) {

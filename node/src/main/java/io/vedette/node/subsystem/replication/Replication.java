@@ -112,7 +112,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
       case ReplicationMessage.FromMaster from -> replicaRole.onLink(from.event(), nowMs);
       case ReplicationMessage.ReplicaAck ack -> onAck(ack, nowMs);
       case ReplicationMessage.WaitTimedOut _ -> waits.onTimer(nowMs);
-      case ReplicationMessage.BatchDue _ -> thrifty.onTimer(nowMs);
+      case ReplicationMessage.BatchDue _ -> thrifty.onTimer();
       case ReplicationMessage.PayloadSent sent -> replicas.onPayloadSent(sent);
       case ReplicationMessage.ReplicaLinkDown down -> replicas.onLinkDown(down);
       case ReplicationMessage.BacklogRead read -> replicas.onBacklog(read.event(), nowMs);
@@ -361,7 +361,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     }
     guards.countGoodReplicas(nowMs);
     quorum.incompleteVoters().onAck(replicas.progress(ack.sessionId()));
-    thrifty.onAck(nowMs);
+    thrifty.onAck();
     waits.onAck(ack.offset(), nowMs);
     if (isFirst) {
       waits.onReplicaOnline();

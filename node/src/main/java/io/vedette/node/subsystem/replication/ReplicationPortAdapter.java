@@ -4,6 +4,7 @@ import akka.actor.typed.DispatcherSelector;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
+import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.engine.runtime.ShardRuntime;
 import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.engine.wait.WaitMessage;
@@ -40,6 +41,7 @@ public final class ReplicationPortAdapter implements ReplicationPort {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final ShardRuntime ports;
+  private final ShardClock clock;
   private final MasterLink.Environment links;
   private final Path directory;
   private final Runnable synced;
@@ -54,6 +56,7 @@ public final class ReplicationPortAdapter implements ReplicationPort {
       ShardCopyContext copy, Path directory, MasterLink.Sockets sockets, Runnable synced) {
     this.directory = directory;
     this.ports = copy.ports();
+    this.clock = copy.clock();
     this.links = links(copy, sockets, ReplicationMessage.FromMaster::new);
     this.synced = synced;
     this.fullResync =
@@ -204,6 +207,11 @@ public final class ReplicationPortAdapter implements ReplicationPort {
         actor.tell(new SpillFileActor.Close());
       }
     };
+  }
+
+  @Override
+  public long monotonicMs() {
+    return clock.monotonicMs();
   }
 
   @Override

@@ -291,6 +291,11 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
   }
 
   @Override
+  public long monotonicMs() {
+    return world.nowMs;
+  }
+
+  @Override
   public void tell(WaitMessage message) {
     mailbox.add(message);
     world.after(

@@ -132,6 +132,11 @@ final class SimReplicationPort implements ReplicationPort {
   }
 
   @Override
+  public long monotonicMs() {
+    return copy.monotonicMs();
+  }
+
+  @Override
   public void tell(WaitMessage message) {
     copy.tell(message);
   }

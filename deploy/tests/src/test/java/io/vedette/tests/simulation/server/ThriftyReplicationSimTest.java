@@ -154,9 +154,20 @@ class ThriftyReplicationSimTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"stall", "crash", "partition"})
-  void writesPauseOnlyBrieflyWhenTheEagerReplicaFails(String fault) {
+  @CsvSource({
+    "stall, true",
+    "crash, true",
+    "partition, true",
+    "stall, false",
+    "crash, false",
+    "partition, false"
+  })
+  void writesPauseOnlyBrieflyWhenTheEagerReplicaFails(String fault, boolean hasOtherClient) {
     start(3, "in-sync");
+    if (hasOtherClient) {
+      SimRespConnection other = connect();
+      host.every(1, () -> other.send(List.of(command("INCR other")), _ -> {}));
+    }
     SimNode eager = eagerReplica();
     switch (fault) {
       case "stall" -> eager.freeze();
@@ -164,7 +175,8 @@ class ThriftyReplicationSimTest {
       default -> network.partition(eager, cluster.processes());
     }
     writeFor(400);
-    assertThat(longestWriteUs).isLessThan(5_000);
+    // Without another client, only the timer of the batch wakes the master.
+    assertThat(longestWriteUs).isLessThan(hasOtherClient ? 4_000 : 11_000);
     assertThat(writes).as("only one write waits for the hedge").isGreaterThan(400);
   }
 

@@ -76,7 +76,7 @@ public sealed interface ReplicationMessage extends SubsystemMessage {
     INSTANCE
   }
 
-  /** The eager replicas' acknowledgment is due, and perhaps the next batch for the others. */
+  /** The replicas that are not eager must get their next batch. */
   enum BatchDue implements ReplicationMessage {
     INSTANCE
   }

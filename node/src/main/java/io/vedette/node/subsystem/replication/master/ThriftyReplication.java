@@ -11,7 +11,9 @@ import java.util.function.Predicate;
  * safety rule depends on which replica is eager. Confined to the shard's thread.
  *
  * <p>The first replicas to acknowledge become the eager ones. If they are late, the master
- * <em>hedges</em>: it sends to all again, until the next acknowledgment decides anew.
+ * <em>hedges</em>: it sends to all again, until the next acknowledgment decides anew. Every message
+ * checks for that. The hedge has no timer of its own, because an event loop with a near deadline
+ * sets and cancels a kernel timer for each wait.
  */
 public final class ThriftyReplication {
   /** The need of a wait that any replica may be the first to meet. */
@@ -30,6 +32,8 @@ public final class ThriftyReplication {
 
   private static final double ON_TIME_FACTOR = 0.99;
 
+  private static final long NEVER = Long.MAX_VALUE;
+
   private final ReplicationState state;
   private final ConnectedReplicas replicas;
   private final ReplicationPort port;
@@ -43,10 +47,10 @@ public final class ThriftyReplication {
   private boolean isTimerPending;
   private double hedgeMs = MIN_HEDGE_MS;
 
-  /** The offset that the eager replicas must have acknowledged when the timer fires. */
+  /** The offset that the eager replicas must acknowledge before {@link #hedgeAtMs}. */
   private long awaitedOffset;
 
-  private long flushedMs;
+  private long hedgeAtMs = NEVER;
 
   // The load of the current period.
   private long periodStartMs;
@@ -82,12 +86,21 @@ public final class ThriftyReplication {
   }
 
   /** Chooses the eager replicas, if an acknowledgment has left others behind. */
-  public void onAck(long nowMs) {
-    if (!isBatching && eagerCount > 0) {
+  public void onAck() {
+    if (isBatching) {
+      if (hedgeAtMs != NEVER && heldOffset(isEagerVoter) >= awaitedOffset) {
+        endRoundTrip(ON_TIME_FACTOR);
+      }
+    } else if (eagerCount > 0) {
       long offset = heldOffset(isVoter);
       isBatching = offset >= awaitedOffset && replicas.offsets().batchBehind(offset);
-      flushedMs = nowMs;
+      hedgeAtMs = NEVER;
     }
+  }
+
+  private void endRoundTrip(double factor) {
+    hedgeAtMs = NEVER;
+    hedgeMs = Math.clamp(hedgeMs * factor, MIN_HEDGE_MS, MAX_BATCH_MS);
   }
 
   private long heldOffset(Predicate<ReplicaProgress> isSelected) {
@@ -100,29 +113,31 @@ public final class ThriftyReplication {
       seenOffset = state.log().offset();
       appends++;
     }
+    if (isBatching) {
+      hedgeIfLate();
+    }
     if (replicas.notifyLinks(isBatching ? MAX_BATCH_BYTES : 0) && !isTimerPending) {
       isTimerPending = true;
-      awaitedOffset = state.log().writtenOffset();
-      port.schedule((long) hedgeMs, ReplicationMessage.BatchDue.INSTANCE);
+      port.schedule(MAX_BATCH_MS, ReplicationMessage.BatchDue.INSTANCE);
     }
   }
 
-  /**
-   * Hedges if the eager replicas are late, and sends a batch that cannot wait for another timer.
-   */
-  public void onTimer(long nowMs) {
+  private void hedgeIfLate() {
+    if (hedgeAtMs == NEVER) {
+      if (state.log().writtenOffset() > awaitedOffset) {
+        awaitedOffset = state.log().writtenOffset();
+        hedgeAtMs = port.monotonicMs() + (long) hedgeMs;
+      }
+    } else if (port.monotonicMs() >= hedgeAtMs) {
+      isBatching = false;
+      endRoundTrip(LATE_FACTOR);
+    }
+  }
+
+  /** Sends the batch, whatever its size. */
+  public void onTimer() {
     isTimerPending = false;
-    if (!isBatching) {
-      return;
-    }
-    isBatching = heldOffset(isEagerVoter) >= awaitedOffset;
-    hedgeMs =
-        Math.clamp(
-            hedgeMs * (isBatching ? ON_TIME_FACTOR : LATE_FACTOR), MIN_HEDGE_MS, MAX_BATCH_MS);
-    if (nowMs + (long) hedgeMs - flushedMs >= MAX_BATCH_MS) {
-      flushedMs = nowMs;
-      replicas.notifyLinks();
-    }
+    replicas.notifyLinks();
   }
 
   /** Decides from the last period whether the next one can use batches. */
