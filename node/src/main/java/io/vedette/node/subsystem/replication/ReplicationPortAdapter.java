@@ -210,8 +210,8 @@ public final class ReplicationPortAdapter implements ReplicationPort {
   }
 
   @Override
-  public long monotonicMs() {
-    return clock.monotonicMs();
+  public long monotonicNs() {
+    return clock.monotonicNs();
   }
 
   @Override

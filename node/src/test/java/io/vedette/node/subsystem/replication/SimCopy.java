@@ -291,8 +291,8 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
   }
 
   @Override
-  public long monotonicMs() {
-    return world.nowMs;
+  public long monotonicNs() {
+    return world.nowMs * 1_000_000;
   }
 
   @Override

@@ -132,8 +132,8 @@ final class SimReplicationPort implements ReplicationPort {
   }
 
   @Override
-  public long monotonicMs() {
-    return copy.monotonicMs();
+  public long monotonicNs() {
+    return copy.monotonicNs();
   }
 
   @Override

@@ -165,7 +165,10 @@ class ThriftyReplicationSimTest {
   void writesPauseOnlyBrieflyWhenTheEagerReplicaFails(String fault, boolean hasOtherClient) {
     start(3, "in-sync");
     if (hasOtherClient) {
-      SimRespConnection other = connect();
+      // A direct connection, so that its writes reach the master while others wait.
+      SimRespConnection other =
+          new SimRespConnection(
+              host, cluster.shardOf("key").copy(master.host()).orElseThrow().endpoint());
       host.every(1, () -> other.send(List.of(command("INCR other")), _ -> {}));
     }
     SimNode eager = eagerReplica();
@@ -176,7 +179,7 @@ class ThriftyReplicationSimTest {
     }
     writeFor(400);
     // Without another client, only the timer of the batch wakes the master.
-    assertThat(longestWriteUs).isLessThan(hasOtherClient ? 4_000 : 11_000);
+    assertThat(longestWriteUs).isLessThan(hasOtherClient ? 3_000 : 11_000);
     assertThat(writes).as("only one write waits for the hedge").isGreaterThan(400);
   }
 

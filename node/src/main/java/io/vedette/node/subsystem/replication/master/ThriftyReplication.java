@@ -25,12 +25,13 @@ public final class ThriftyReplication {
   /** The shortest period over which the load is measured. Ticks are 100 ms apart under load. */
   private static final long MIN_PERIOD_MS = 50;
 
-  private static final double MIN_HEDGE_MS = 2;
+  private static final double MIN_HEDGE_NS = 300_000;
+  private static final double MAX_HEDGE_NS = MAX_BATCH_MS * 1e6;
 
-  /** Together, these factors keep the hedge's delay near the p95 of the round trips. */
+  /** Together, these factors keep the hedge's delay near the p98 of the round trips. */
   private static final double LATE_FACTOR = 1.25;
 
-  private static final double ON_TIME_FACTOR = 0.99;
+  private static final double ON_TIME_FACTOR = 0.995;
 
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -45,12 +46,12 @@ public final class ThriftyReplication {
 
   private boolean isBatching;
   private boolean isTimerPending;
-  private double hedgeMs = MIN_HEDGE_MS;
+  private double hedgeNs = MIN_HEDGE_NS;
 
-  /** The offset that the eager replicas must acknowledge before {@link #hedgeAtMs}. */
+  /** The offset that the eager replicas must acknowledge before {@link #hedgeAtNs}. */
   private long awaitedOffset;
 
-  private long hedgeAtMs = NEVER;
+  private long hedgeAtNs = NEVER;
 
   // The load of the current period.
   private long periodStartMs;
@@ -88,19 +89,19 @@ public final class ThriftyReplication {
   /** Chooses the eager replicas, if an acknowledgment has left others behind. */
   public void onAck() {
     if (isBatching) {
-      if (hedgeAtMs != NEVER && heldOffset(isEagerVoter) >= awaitedOffset) {
+      if (hedgeAtNs != NEVER && heldOffset(isEagerVoter) >= awaitedOffset) {
         endRoundTrip(ON_TIME_FACTOR);
       }
     } else if (eagerCount > 0) {
       long offset = heldOffset(isVoter);
       isBatching = offset >= awaitedOffset && replicas.offsets().batchBehind(offset);
-      hedgeAtMs = NEVER;
+      hedgeAtNs = NEVER;
     }
   }
 
   private void endRoundTrip(double factor) {
-    hedgeAtMs = NEVER;
-    hedgeMs = Math.clamp(hedgeMs * factor, MIN_HEDGE_MS, MAX_BATCH_MS);
+    hedgeAtNs = NEVER;
+    hedgeNs = Math.clamp(hedgeNs * factor, MIN_HEDGE_NS, MAX_HEDGE_NS);
   }
 
   private long heldOffset(Predicate<ReplicaProgress> isSelected) {
@@ -123,12 +124,12 @@ public final class ThriftyReplication {
   }
 
   private void hedgeIfLate() {
-    if (hedgeAtMs == NEVER) {
+    if (hedgeAtNs == NEVER) {
       if (state.log().writtenOffset() > awaitedOffset) {
         awaitedOffset = state.log().writtenOffset();
-        hedgeAtMs = port.monotonicMs() + (long) hedgeMs;
+        hedgeAtNs = port.monotonicNs() + (long) hedgeNs;
       }
-    } else if (port.monotonicMs() >= hedgeAtMs) {
+    } else if (port.monotonicNs() >= hedgeAtNs) {
       isBatching = false;
       endRoundTrip(LATE_FACTOR);
     }
