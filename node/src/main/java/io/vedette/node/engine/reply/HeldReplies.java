@@ -182,14 +182,18 @@ public final class HeldReplies {
    * Assigns an offset to the held push messages, now that the commands run so far are in the log.
    *
    * @param writtenOffset the end offset of the last write
+   * @return whether any of them still waits for confirmation
    */
-  public void settle(long writtenOffset) {
+  public boolean settle(long writtenOffset) {
+    boolean isAwaited = false;
     for (HeldReplyQueue queue : queues) {
       if (queue.settle(writtenOffset)) {
         request(queue);
         release(queue);
+        isAwaited |= queue.isAwaited();
       }
     }
+    return isAwaited;
   }
 
   private void request(HeldReplyQueue queue) {

@@ -403,7 +403,10 @@ public final class ConfirmSubsystem implements Subsystem, WriteConfirmation {
         if (changes != null) {
           changes.settle(written);
         }
-        held.settle(written);
+        if (held.settle(written)) {
+          // The replicas may have acknowledged the earlier writes while no reply waited for them.
+          releaseConfirmed();
+        }
         if (inheritedOffset != Durability.NOTHING) {
           confirmInherited();
         }
