@@ -30,7 +30,7 @@ class CopyInfoTest {
         .isEqualTo("unknown role: LOADING wait");
     assertThat(replica.follows()).isTrue();
     ShardView shard = new ShardView("shard-0", "0-1", 1, 110, master, List.of(replica), 0, 0);
-    assertThat(shard.lagBytes(replica)).isEqualTo(20);
+    assertThat(shard.lagBytes(replica)).as("without the writes during the survey").isEqualTo(10);
     assertThat(Problem.sentences(shard.obstacles(1)))
         .containsExactly("shard-0: 0 of 1 replicas in sync");
     assertThat(Problem.sentences(shard.obstacles(0))).isEmpty();
