@@ -21,6 +21,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +32,10 @@ import java.util.stream.Stream;
  */
 final class AofFiles {
   private static final String TEMPORARY = "temp-";
+
+  /** Matches the temporary files that name their AOF, which may be another server's. */
+  private static final Pattern NAMED_TEMPORARY =
+      Pattern.compile(TEMPORARY + "(.+)\\.(manifest|\\d+\\.base\\..*)");
 
   private final AtomicInteger actors = new AtomicInteger();
   private final Path directory;
@@ -384,7 +390,8 @@ final class AofFiles {
 
   private boolean isManagedFile(String name, boolean includesTemporary) {
     if (name.startsWith(TEMPORARY)) {
-      return includesTemporary;
+      Matcher named = NAMED_TEMPORARY.matcher(name);
+      return includesTemporary && (!named.matches() || named.group(1).equals(fileName));
     }
     return name.startsWith(fileName + ".")
         && name.substring(fileName.length()).matches("\\.\\d+\\.(base|incr)\\.(rdb|aof)");

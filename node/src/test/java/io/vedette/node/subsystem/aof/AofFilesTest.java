@@ -114,6 +114,20 @@ class AofFilesTest {
   }
 
   @Test
+  void leavesTheTemporaryFilesOfAnotherAofInItsDirectory() throws Exception {
+    List<String> own =
+        List.of("temp-" + NAME + ".manifest", "temp-" + NAME + ".1.base.rdb-9-1.rdb");
+    for (String name : own) {
+      Files.writeString(directory.resolve(name), "left by a crash");
+      Files.writeString(directory.resolve(name.replace(NAME, NAME + ".2")), "being written");
+    }
+    run(new AofTask.Prepare(true));
+    assertThat(files.takeUnlisted())
+        .extracting(path -> path.getFileName().toString())
+        .containsExactlyInAnyOrderElementsOf(own);
+  }
+
+  @Test
   void resumesAppendingAfterATornTail() throws Exception {
     run(new AofTask.Prepare(true));
     firstChain();
