@@ -7,6 +7,7 @@ import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.LwwStore;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SettingOverrides;
+import io.vedette.runtime.process.BackgroundThreads;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -102,8 +102,7 @@ final class DatabaseDefaultUser {
                 }
               } else if (control.openPeers().contains(peer)) {
                 // The reply is lost if the peer has not connected to this process yet.
-                CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS)
-                    .execute(() -> ask(control, peer));
+                BackgroundThreads.delayed(RETRY_MS).execute(() -> ask(control, peer));
               }
             });
   }

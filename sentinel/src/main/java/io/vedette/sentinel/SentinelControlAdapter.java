@@ -19,6 +19,7 @@ import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteStatus;
+import io.vedette.runtime.process.BackgroundThreads;
 import io.vedette.sentinel.api.CopyQuery;
 import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.api.SentinelControl;
@@ -95,7 +96,8 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
     this.<List<Problem>>ask(
         replyTo -> new SentinelActor.GetOwnProblems(name, notices, replyTo), found::complete);
     FailedSaves failedSaves = FailedSaves.ofMember();
-    return found.thenApplyAsync(own -> failedSaves.encodeWith(name, own));
+    return found.thenApplyAsync(
+        own -> failedSaves.encodeWith(name, own), BackgroundThreads.EXECUTOR);
   }
 
   @Override

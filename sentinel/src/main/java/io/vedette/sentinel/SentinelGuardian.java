@@ -26,6 +26,7 @@ import io.vedette.http.WebRoutes;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.process.BackgroundThreads;
 import io.vedette.sentinel.api.ApiIdentity;
 import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.api.SentinelPort;
@@ -268,7 +269,7 @@ final class SentinelGuardian {
             CoordinatedShutdown.PhaseBeforeActorSystemTerminate(),
             "close-files",
             () ->
-                CompletableFuture.runAsync(directory::stopChecks)
+                CompletableFuture.runAsync(directory::stopChecks, BackgroundThreads.EXECUTOR)
                     .thenRun(history::close)
                     .thenApply(_ -> Done.done()));
     return history;
@@ -345,7 +346,8 @@ final class SentinelGuardian {
                     () -> {
                       port.close();
                       return Done.getInstance();
-                    }));
+                    },
+                    BackgroundThreads.EXECUTOR));
     ready.complete(state);
   }
 

@@ -5,6 +5,7 @@ import io.vedette.http.WebRoutes;
 import io.vedette.http.metrics.JvmMetrics;
 import io.vedette.http.metrics.MetricSet;
 import io.vedette.protocol.health.Problem;
+import io.vedette.runtime.process.BackgroundThreads;
 import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.metrics.BackupMetrics;
 import io.vedette.sentinel.metrics.EventCount;
@@ -61,7 +62,7 @@ final class SentinelRoutes {
   static <T> CompletableFuture<T> look(
       SentinelControl control, Function<SentinelViews, T> question) {
     CompletableFuture<T> answer = new CompletableFuture<>();
-    control.query(question, found -> answer.completeAsync(() -> found));
+    control.query(question, found -> answer.completeAsync(() -> found, BackgroundThreads.EXECUTOR));
     return answer;
   }
 

@@ -28,7 +28,8 @@ class ClusterCleanupTest {
 
   /** Threads that the JVM or Vedette starts once and shares. */
   private static final String SHARED_THREADS =
-      "(ForkJoinPool|VirtualThread|.*Poller|Cleaner|process reaper|pages|awaitility|Attach|junit).*";
+      "(ForkJoinPool|VirtualThread|.*Poller|Cleaner|process reaper|awaitility|Attach|junit"
+          + "|pages|background).*";
 
   @Test
   void leavesNoThreadSocketFileOrMemory() throws IOException {

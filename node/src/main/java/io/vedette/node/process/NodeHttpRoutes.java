@@ -26,6 +26,7 @@ import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.process.BackgroundThreads;
 import io.vedette.runtime.process.MemberContext;
 import io.vedette.transport.tls.Tls;
 import java.io.IOException;
@@ -38,7 +39,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -168,7 +168,7 @@ public final class NodeHttpRoutes {
       return;
     }
     disk.add(directory.get().toFile().getUsableSpace());
-    CompletableFuture.delayedExecutor(DiskSpaceHistory.SAMPLE_EVERY_MS, TimeUnit.MILLISECONDS)
+    BackgroundThreads.delayed(DiskSpaceHistory.SAMPLE_EVERY_MS)
         .execute(() -> sampleDiskSpace(directory, member));
   }
 

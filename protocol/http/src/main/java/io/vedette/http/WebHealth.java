@@ -1,12 +1,12 @@
 package io.vedette.http;
 
+import io.vedette.runtime.process.BackgroundThreads;
 import io.vedette.runtime.process.Liveness;
 import io.vedette.runtime.process.Watchdog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -34,7 +34,7 @@ public final class WebHealth {
     return _ -> {
       CompletableFuture<WebResponse> answer =
           Liveness.of(threads).thenApply(_ -> WebResponse.text(200, "alive"));
-      CompletableFuture.delayedExecutor(WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+      BackgroundThreads.delayed(WAIT_TIMEOUT_MS)
           .execute(
               () -> {
                 if (watchdog.areStalledThreadsBusy()) {

@@ -28,6 +28,7 @@ import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.process.BackgroundThreads;
 import io.vedette.runtime.process.MemberContext;
 import io.vedette.runtime.process.Systemd;
 import io.vedette.runtime.process.Watchdog;
@@ -111,7 +112,9 @@ public final class ProxyGuardian {
         .addTask(
             CoordinatedShutdown.PhaseServiceUnbind(),
             "close-proxy-port",
-            () -> CompletableFuture.supplyAsync(() -> end(port, web, wire)));
+            () ->
+                CompletableFuture.supplyAsync(
+                    () -> end(port, web, wire), BackgroundThreads.EXECUTOR));
     // Take over last, because the old process gets no topology updates from then on.
     Optional<ProxyTakeover> former =
         takesOver ? ProxyTakeover.begin(config, peerAuthentication) : Optional.empty();

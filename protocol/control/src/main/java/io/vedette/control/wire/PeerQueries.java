@@ -2,6 +2,7 @@ package io.vedette.control.wire;
 
 import io.vedette.control.message.WireReader;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.process.BackgroundThreads;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -162,12 +163,13 @@ public final class PeerQueries {
       return;
     }
     if (isAnswer) {
-      asked.completeAsync(() -> text);
+      asked.completeAsync(() -> text, BackgroundThreads.EXECUTOR);
     } else {
       asked.completeAsync(
           () -> {
             throw new IllegalStateException(from + ": " + text);
-          });
+          },
+          BackgroundThreads.EXECUTOR);
     }
   }
 

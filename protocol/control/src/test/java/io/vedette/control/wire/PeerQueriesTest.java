@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.control.message.WireReader;
 import io.vedette.protocol.topology.Endpoint;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinTask;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +45,19 @@ class PeerQueriesTest {
     CompletableFuture<String> bob = asking.ask(THERE, "greeting", "bob");
     assertThat(ada.join()).isEqualTo("hello ada");
     assertThat(bob.join()).isEqualTo("hello bob");
+  }
+
+  /** An application that embeds a cluster may block every thread of the JVM's common pool. */
+  @Test
+  void aReplyDoesNotNeedTheCommonPool() {
+    asked.answer("greeting", CompletableFuture::completedFuture);
+    CompletableFuture<Boolean> isOnCommonPool = new CompletableFuture<>();
+    isCut = true;
+    asking
+        .ask(THERE, "greeting", "hello")
+        .thenRun(() -> isOnCommonPool.complete(ForkJoinTask.inForkJoinPool()));
+    deliver(asked, HERE, lost.getFirst());
+    assertThat(isOnCommonPool).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(false);
   }
 
   @Test

@@ -16,8 +16,8 @@ import java.util.function.Supplier;
  * shares the JVM with others.
  *
  * <p>The context belongs to the member's threads, and a new thread inherits it, so that loggers and
- * libraries need no parameter for it. A task on the JVM's common pool must be given what it needs.
- * Thread-safe.
+ * libraries need no parameter for it. A task on {@link BackgroundThreads} must be given what it
+ * needs. Thread-safe.
  */
 public abstract sealed class MemberContext permits ProcessContext, EmbeddedContext {
   /** What an embedded member stops when it halts, in this order. */

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /** Sends status notifications to systemd if this process runs as a {@code Type=notify} service. */
 public final class Systemd {
@@ -58,7 +57,7 @@ public final class Systemd {
     ProgressWatch(String socket, List<? extends Executor> threads, long everyMs) {
       this.socket = socket;
       this.threads = threads;
-      this.later = CompletableFuture.delayedExecutor(everyMs, TimeUnit.MILLISECONDS);
+      this.later = BackgroundThreads.delayed(everyMs);
       this.livenessProbe = Liveness.of(threads);
     }
 
