@@ -174,6 +174,9 @@ class ClusterFaultIT {
   @Test
   @Order(2)
   void aMasterConfirmsItsWritesAfterBrieflyLosingItsLease() throws Exception {
+    // A restarted replica grants leases only once a topology records it, which this one does.
+    cluster.handOver(0);
+    cluster.awaitReady();
     Address master = cluster.masterOf(0);
     List<Running> sentinels = cluster.state().members(ProcessRole.SENTINEL);
     List<Running> replicas = new ArrayList<>(cluster.state().members(ProcessRole.NODE));
