@@ -111,6 +111,8 @@ public final class CutSubsystem implements Subsystem {
       holds.end(session);
       throw e;
     }
+    // The confirmed offset may need replicas that get the stream in batches.
+    replication.replicas().notifyLinks();
     report(x.reply());
   }
 

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -233,6 +234,37 @@ class ThriftyReplicationSimTest {
     assertThat(countEagerReplicas()).isOne();
     assertThat(eagerReplica()).isNotSameAs(slow);
     assertThat(longestWriteUs).isLessThan(1_000);
+  }
+
+  @Test
+  void aLateAcknowledgmentIsEnoughToReplaceTheEagerReplica() {
+    start(3, "in-sync");
+    for (int i = 0; i < 5; i++) {
+      SimNode slow = eagerReplica();
+      network.delay(master, slow, 1);
+      assertThat(IntStream.range(0, 10).filter(_ -> timeUs("INCR key") > 1_000).count()).isOne();
+      network.delay(master, slow, 0);
+      writeFor(203);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SHUTDOWN NOSAVE NOW", "VEDETTE CUT BEGIN 1000"})
+  void theBatchIsSentAtOnceFor(String line) {
+    start(3, "in-sync");
+    SimRespConnection operator =
+        new SimRespConnection(
+            host, cluster.shardOf("key").copy(master.host()).orElseThrow().endpoint());
+    call(operator, "PING");
+    // Start a batch, whose timer has 10 ms left.
+    scheduler.runFor(11);
+    call(client, "INCR key");
+    long offset = replication().writtenOffset();
+    List<Replication> replicas = replicas().stream().map(it -> it.replication(shard)).toList();
+    assertThat(replicas).anyMatch(it -> it.offset() < offset);
+    operator.send(List.of(command(line)), _ -> {});
+    scheduler.runFor(2);
+    assertThat(replicas).allMatch(it -> it.offset() >= offset);
   }
 
   @Test

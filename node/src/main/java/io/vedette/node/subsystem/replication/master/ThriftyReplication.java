@@ -89,7 +89,7 @@ public final class ThriftyReplication {
   /** Chooses the eager replicas, if an acknowledgment has left others behind. */
   public void onAck() {
     if (isBatching) {
-      if (hedgeAtNs != NEVER && heldOffset(isEagerVoter) >= awaitedOffset) {
+      if (hedgeAtNs != NEVER && heldOffset(isEagerVoter) >= awaitedOffset && !tryHedge()) {
         endRoundTrip(ON_TIME_FACTOR);
       }
     } else if (eagerCount > 0) {
@@ -129,10 +129,18 @@ public final class ThriftyReplication {
         awaitedOffset = state.log().writtenOffset();
         hedgeAtNs = port.monotonicNs() + (long) hedgeNs;
       }
-    } else if (port.monotonicNs() >= hedgeAtNs) {
-      isBatching = false;
-      endRoundTrip(LATE_FACTOR);
+    } else {
+      tryHedge();
     }
+  }
+
+  private boolean tryHedge() {
+    if (port.monotonicNs() < hedgeAtNs) {
+      return false;
+    }
+    isBatching = false;
+    endRoundTrip(LATE_FACTOR);
+    return true;
   }
 
   /** Sends the batch, whatever its size. */
