@@ -80,6 +80,7 @@ public final class DemoCommand implements Callable<Integer> {
           Locale.ROOT,
           """
           ready after %.1f s
+            try: vedette cli -p %3$d set foo bar
             proxy: %s:%d
             read-only port: %d
             sentinels: %s (master name: %s)
