@@ -184,16 +184,22 @@ use_cache() {
   fi
 }
 
-# Sets class_path.
+# Sets class_path for a role.
 join_jars() {
-  local IFS=:
-  class_path="${jars[*]}"
+  local jar
+  class_path=
+  for jar in "${jars[@]}"; do
+    # The JVM keeps the index of each jar on the heap. That of the S3 client exceeds 256 kB, so ZGC would commit a page of
+    # 32 MB for it, in processes that never use S3.
+    case $1:${jar##*/} in server:s3-* | node:s3-* | proxy:s3-*) continue ;; esac
+    class_path+=${class_path:+:}$jar
+  done
 }
 
 run() {
   local role=$1 main=$2 class_path
   shift 2
-  join_jars
+  join_jars "$role"
   jvm=(-XX:+UseCompactObjectHeaders --sun-misc-unsafe-memory-access=allow
     --add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-exports java.base/jdk.internal.vm=ALL-UNNAMED
     --enable-native-access=ALL-UNNAMED -XX:-UsePerfData

@@ -134,6 +134,17 @@ public final class HeapBudget {
         - Math.max(gapBytes, ALLOWANCE_BYTES - otherBytes);
   }
 
+  /**
+   * Returns how far garbage may grow the heap beyond its budget and reserve. It gets half of the
+   * unused allowance. The other half is for the gaps between ZGC's pages, so that garbage alone
+   * does not hold writes.
+   */
+  static long spareBytes(ResidentMemory resident, long offHeapBytes) {
+    long otherBytes = resident.anonymousBytes() - offHeapBytes;
+    // Only Linux reports the resident size.
+    return otherBytes <= 0 ? 0 : Math.max(0, ALLOWANCE_BYTES - otherBytes) / 2;
+  }
+
   /** Changes the size. Writes do not wait for memory that only the new size forbids. */
   public synchronized void resize(long bytes) {
     long lessBytes = budgetBytes - bytes;

@@ -99,6 +99,9 @@ public final class SoftHeapLimit implements ManagedHeap {
   /** CPU use in cores, smoothed like {@link #rateBytes}. */
   private double cpuShare;
 
+  /** The last result of {@link HeapBudget#spareBytes}. */
+  private volatile long spareBytes;
+
   private volatile long pageBytes;
   private long goalBytes = Runtime.getRuntime().maxMemory();
 
@@ -129,12 +132,10 @@ public final class SoftHeapLimit implements ManagedHeap {
       // Garbage loses the reserve once the process is larger than its budget. Off-heap values count
       // twice, so that garbage alone does not make HeapBudget hold writes.
       HeapCapacity current = budget;
-      long reserveBytes =
-          Math.clamp(
-              current.reserveBytes() - Math.max(excessBytes(current), 2 * pageBytes),
-              0,
-              current.reserveBytes());
-      stall.awaitRoom(current.heapBytes() + reserveBytes);
+      long spare = spareBytes;
+      long lostBytes = Math.max(excessBytes(current) - spare, 2 * pageBytes);
+      stall.awaitRoom(
+          current.heapBytes() + Math.max(0, current.reserveBytes() + spare - lostBytes));
       nextStallCheckNs = System.nanoTime() + STALL_CHECK_INTERVAL_NS;
     }
   }
@@ -208,6 +209,9 @@ public final class SoftHeapLimit implements ManagedHeap {
     if (!follows && sizeBytes >= Math.min(FROM_BYTES, budget.heapBytes() / 2)) {
       follows = true;
       follow();
+    }
+    if (sizeBytes >= budget.heapBytes() / 2) {
+      spareBytes = HeapBudget.spareBytes(ResidentMemory.read(), pageBytes);
     }
     if (garbage.isDue(cpuShare, rateBytes, usedBytes(), dataBytes.get())
         || estimate.isMeasurementDue(monotonicMs())) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.machine.HeapBudget.Usage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HeapBudgetTest {
   private static final long MIB = 1 << 20;
@@ -37,6 +39,14 @@ class HeapBudgetTest {
     assertThat(holdsWhenResident(515, 100)).isTrue();
     assertThat(holdsWhenResident(470, 150)).isTrue();
     assertThat(holdsWhenResident(460, 150)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60, 50", "100, 30", "160, 0", "900, 0", "0, 0"})
+  void garbageMayUseTheFreeAllowanceWithoutHoldingWrites(long otherMib, long spareMib) {
+    ResidentMemory resident = new ResidentMemory((otherMib + 10) * MIB, 400 * MIB);
+    assertThat(HeapBudget.spareBytes(resident, 10 * MIB)).isEqualTo(spareMib * MIB);
+    assertThat(holdsWhenResident(448 + spareMib + 8, otherMib)).isFalse();
   }
 
   @Test

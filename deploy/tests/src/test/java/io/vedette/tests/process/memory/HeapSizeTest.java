@@ -1,9 +1,12 @@
 package io.vedette.tests.process.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.vedette.testkit.Checkout;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the launcher finds the memory limit, and derives the maximum heap size from it. */
 class HeapSizeTest {
@@ -100,6 +104,26 @@ class HeapSizeTest {
     write("cgroup/" + file, value + "\n");
     String find = "unset VEDETTE_CGROUP; " + environment + " find_memory_limit proc cgroup";
     assertThat(shell(find + "; echo $memory_limit")).isEqualTo(limit);
+  }
+
+  /** The JVM keeps the index of a jar in one array, and ZGC commits 32 MB for a larger one. */
+  @ParameterizedTest
+  @ValueSource(strings = {"server", "node", "proxy"})
+  void theIndexOfEveryJarFitsOnASmallPage(String role) throws Exception {
+    Path libraries = Checkout.resolve("deploy/target/lib");
+    assumeThat(libraries).as("the jars are built").exists();
+    String classPath =
+        shell("jars=('" + libraries + "'/*.jar); join_jars " + role + "; echo \"$class_path\"");
+
+    assertThat(classPath.split(":"))
+        .anyMatch(jar -> jar.contains("vedette-node"))
+        .allSatisfy(jar -> assertThat(indexBytes(Path.of(jar))).as(jar).isLessThan(262_100));
+  }
+
+  /** Reads the size of the central directory from the end of a ZIP file without a comment. */
+  private static int indexBytes(Path jar) throws IOException {
+    byte[] bytes = Files.readAllBytes(jar);
+    return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getInt(bytes.length - 10);
   }
 
   private void write(String name, String text) throws IOException {
