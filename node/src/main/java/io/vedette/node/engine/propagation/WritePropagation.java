@@ -48,6 +48,7 @@ public final class WritePropagation {
       }
       migrationEffects.appendValuesIfNeeded(execution);
     }
+    stream.log().countWrite();
     session.lastWriteOffset(stream.offset());
   }
 

@@ -146,6 +146,21 @@ class ThriftyReplicationSimTest {
   }
 
   @Test
+  void aSingleClientThatAwaitsEachReplyGetsTheFastestReplica() {
+    start(3, "in-sync");
+    replication().settings().minThriftyAppendsPerSecond = 100;
+    writeFor(300);
+    assertThat(countEagerReplicas()).isEqualTo(2);
+    assertThat(writes).as("writes in 200 ms").isGreaterThan(40);
+
+    for (int ms = 0; ms < 300; ms++) {
+      client.send(List.of(command("INCR key"), command("INCR key")), _ -> {});
+      scheduler.runFor(1);
+    }
+    assertThat(replication().thrifty().batchedReplicas()).isOne();
+  }
+
+  @Test
   void aLargeWriteDoesNotWaitForTheTimer() {
     start(3, "in-sync");
     for (int i = 0; i < 20; i++) {

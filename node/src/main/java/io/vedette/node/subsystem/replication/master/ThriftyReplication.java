@@ -57,6 +57,7 @@ public final class ThriftyReplication {
   private long periodStartMs;
   private int neededReplicas;
   private long appends;
+  private long writesAtStart;
   private long seenOffset;
 
   public ThriftyReplication(
@@ -155,7 +156,10 @@ public final class ThriftyReplication {
     if (periodMs < MIN_PERIOD_MS) {
       return;
     }
-    boolean isBusy = appends * 1000 >= state.settings().minThriftyAppendsPerSecond * periodMs;
+    // If no writes arrive together, a single client probably awaits each reply. It leaves the CPUs
+    // idle, and is faster if the replicas race.
+    long load = state.log().writeCount() - writesAtStart > appends ? appends : 0;
+    boolean isBusy = load * 1000 >= state.settings().minThriftyAppendsPerSecond * periodMs;
     boolean mayBatch =
         isBusy && neededReplicas != ALL_REPLICAS && replicas.offsets().allAcceptBatches();
     int count = mayBatch ? neededReplicas : 0;
@@ -164,6 +168,7 @@ public final class ThriftyReplication {
     periodStartMs = nowMs;
     neededReplicas = 0;
     appends = 0;
+    writesAtStart = state.log().writeCount();
   }
 
   /** Returns the number of replicas that get the stream in batches. */
