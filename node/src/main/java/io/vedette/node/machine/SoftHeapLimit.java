@@ -6,6 +6,7 @@ import com.sun.management.ThreadMXBean;
 import io.vedette.offheap.OffHeapUsageNotifier;
 import io.vedette.offheap.PageMemory;
 import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.process.PeriodicTask;
@@ -210,7 +211,8 @@ public final class SoftHeapLimit implements ManagedHeap {
       follows = true;
       follow();
     }
-    if (sizeBytes >= budget.heapBytes() / 2) {
+    // A memory limit replaces the plan, and has no allowance to spare.
+    if (MemoryBudgets.LIMIT_BYTES == 0 && sizeBytes >= budget.heapBytes() / 2) {
       spareBytes = HeapBudget.spareBytes(ResidentMemory.read(), pageBytes);
     }
     if (garbage.isDue(cpuShare, rateBytes, usedBytes(), dataBytes.get())
