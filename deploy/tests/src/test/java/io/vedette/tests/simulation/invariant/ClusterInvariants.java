@@ -102,8 +102,12 @@ public final class ClusterInvariants {
     }
     switch (event.message()) {
       case SentPeerMessage sent -> transactions.onSent(event, sent, this::copies);
-      case Fence fence when !fence.handover() ->
-          failoverFences.put(List.of(fence.shard(), event.receiver().host()), fence.epoch());
+      case Fence fence when !fence.handover() -> {
+        failoverFences.put(List.of(fence.shard(), event.receiver().host()), fence.epoch());
+        // If the master fails before its handover is complete, a failover can use the same epoch.
+        handovers.computeIfPresent(
+            fence.shard(), (_, ack) -> ack.asked() == fence.epoch() ? null : ack);
+      }
       case FenceAck ack
           when ack.epoch() == ack.asked()
               && ack.asked() == failoverFences.getOrDefault(List.of(ack.shard(), ack.node()), 0L) ->
@@ -222,8 +226,9 @@ public final class ClusterInvariants {
               successor ->
                   require(
                       successor.progress().appliedOffset() >= master.progress().appliedOffset(),
-                      "%s lacks writes that %s had at its handover",
+                      "%s lacks %s bytes that %s had at its handover",
                       successor,
+                      master.progress().appliedOffset() - successor.progress().appliedOffset(),
                       master.node()));
     }
   }
