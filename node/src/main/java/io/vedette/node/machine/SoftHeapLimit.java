@@ -130,8 +130,8 @@ public final class SoftHeapLimit implements ManagedHeap {
   @Override
   public void awaitRoom() {
     if (mayStall && System.nanoTime() - nextStallCheckNs >= 0) {
-      // Garbage loses the reserve once the process is larger than its budget. Off-heap values count
-      // twice, so that garbage alone does not make HeapBudget hold writes.
+      // Garbage may use the reserve and the spare memory until the process exceeds them. Off-heap
+      // values count twice, so that garbage alone does not make HeapBudget hold writes.
       HeapCapacity current = budget;
       long spare = spareBytes;
       long lostBytes = Math.max(excessBytes(current) - spare, 2 * pageBytes);
