@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.vedette</groupId>
     <artifactId>vedette</artifactId>
-    <version>0.10.0</version>
+    <version>0.11.0</version>
   </parent>
   <artifactId>vedette-protocol</artifactId>
   <name>Vedette: wire and file formats</name>

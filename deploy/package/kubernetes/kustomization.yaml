@@ -14,4 +14,4 @@ resources:
 images:
   # Point this at the image built from share/image/Containerfile.
   - name: vedette
-    newTag: 0.10.0
+    newTag: 0.11.0

@@ -34,11 +34,14 @@ public record FeatureLevel(int number) {
    */
   public static final FeatureLevel RELEASE_0_10 = new FeatureLevel(5);
 
+  /** Every process runs release 0.11 or later. */
+  public static final FeatureLevel RELEASE_0_11 = new FeatureLevel(6);
+
   /** The highest level that this release supports. */
-  public static final FeatureLevel SUPPORTED = RELEASE_0_10;
+  public static final FeatureLevel SUPPORTED = RELEASE_0_11;
 
   /** The highest level that the previous release supports. */
-  public static final FeatureLevel PREVIOUS_RELEASE = RELEASE_0_9;
+  public static final FeatureLevel PREVIOUS_RELEASE = RELEASE_0_10;
 
   public boolean isAtLeast(FeatureLevel other) {
     return number >= other.number;
@@ -69,6 +72,7 @@ public record FeatureLevel(int number) {
       case 3 -> "0.8";
       case 4 -> "0.9";
       case 5 -> "0.10";
+      case 6 -> "0.11";
       default -> "later than " + SUPPORTED.oldestRelease();
     };
   }
