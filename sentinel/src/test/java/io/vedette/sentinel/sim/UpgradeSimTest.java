@@ -242,8 +242,8 @@ class UpgradeSimTest {
     LedgerEvent committed = new LedgerEvent.TopologyCommitted(raised);
     assertThat(LedgerCodec.encode(accepted)[0]).isOne();
     assertThat(LedgerCodec.encode(sentinel(1).durable().apply(accepted))[0]).isOne();
-    assertThat(LedgerCodec.encode(committed)[0]).isEqualTo((byte) 5);
-    assertThat(LedgerCodec.encode(sentinel(1).durable().apply(committed))[0]).isEqualTo((byte) 5);
+    assertThat(LedgerCodec.encode(committed)[0]).isEqualTo((byte) 6);
+    assertThat(LedgerCodec.encode(sentinel(1).durable().apply(committed))[0]).isEqualTo((byte) 6);
   }
 
   @Test

@@ -22,6 +22,6 @@ class UpgradeViewTest {
     FeatureLevel next = new FeatureLevel(FeatureLevel.PREVIOUS_RELEASE.number() + 1);
     UpgradeView view = new UpgradeView(next, next, false, 0, List.of(), Map.of(), false);
     assertThat(view.isRollbackPossible()).isFalse();
-    assertThat(view.summary()).endsWith(", which needs release 0.10 or later");
+    assertThat(view.summary()).endsWith(", which needs release 0.11 or later");
   }
 }

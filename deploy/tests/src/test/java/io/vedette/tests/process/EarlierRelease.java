@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Provides the launcher and jars of 0.9, the release from which a rolling upgrade must work. It is
+ * Provides the launcher and jars of 0.10, the release from which a rolling upgrade must work. It is
  * built once from this clone's history, in the user's cache directory, unless {@code
  * -Dearlier.release} names a checkout that is already built.
  */
 public final class EarlierRelease {
-  public static final String VERSION = "0.9.0";
+  public static final String VERSION = "0.10.0";
 
-  private static final String COMMIT = "0542b3dfc2e96645e74bcef46400d16e6b690cc0";
+  private static final String COMMIT = "98de612acac6c1cc9220e8c8e4843ee42e9dbc6e";
 
   /** Another clone may have built the release while this one waited for the lock. */
   private static final String BUILD =

@@ -179,7 +179,15 @@ class RestoreIT {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"37cd47b2", "2fbe2fe2", "b4d55876", "b5e60f3a3", "3c886bd94", "0542b3dfc"})
+      strings = {
+        "37cd47b2",
+        "2fbe2fe2",
+        "b4d55876",
+        "b5e60f3a3",
+        "3c886bd94",
+        "0542b3dfc",
+        "98de612ac"
+      })
   void restoresABackupOfARecentRelease(String commit) throws Exception {
     restore(input(RESOURCES.resolve("released/" + commit + "/backup")));
     assertThat(client.call("DBSIZE")).isEqualTo(new Reply.Number(506));
@@ -188,7 +196,7 @@ class RestoreIT {
 
   @Test
   void restoresAnArchiveOfThePreviousRelease() throws IOException {
-    assertRestoresArchive("0542b3dfc", "2027-01-04T14:17:56Z");
+    assertRestoresArchive("98de612ac", "2027-01-05T14:18:16Z");
   }
 
   @Tag("release")
@@ -198,7 +206,8 @@ class RestoreIT {
     "2fbe2fe2, 2026-12-29T10:18:42Z",
     "b4d55876, 2026-12-30T21:53:21Z",
     "b5e60f3a3, 2026-12-31T22:05:17Z",
-    "3c886bd94, 2027-01-02T12:35:55Z"
+    "3c886bd94, 2027-01-02T12:35:55Z",
+    "0542b3dfc, 2027-01-04T14:17:56Z"
   })
   void restoresAnArchiveOfAnOlderRelease(String commit, String until) throws IOException {
     assertRestoresArchive(commit, until);

@@ -63,14 +63,12 @@ class MixedReleasesIT {
       replace(sentinel(0), current);
       assertThat(upgrade("hold"))
           .contains(
-              "feature level 4, held until 'vedette upgrade finish'; a rollback to 0.9 is possible");
+              "feature level 5, held until 'vedette upgrade finish'; a rollback to 0.10 is possible");
       assertThat(statusJson())
-          .contains("\"featureLevel\":4,\"upgradeHeld\":true,\"rollbackPossible\":true");
+          .contains("\"featureLevel\":5,\"upgradeHeld\":true,\"rollbackPossible\":true");
       upgradeTheOthers();
       awaitRelease(Release.VERSION);
       assertThat(Servers.info(cluster.proxy(), "server")).containsEntry("redis_version", "8.6.2");
-
-      assertThat(setNewPolicy()).contains("needs feature level 5");
 
       List<Running> oneOfEachRole = List.of(sentinel(0), cluster.nodeOfMaster(0), proxy());
       oneOfEachRole.forEach(process -> replace(process, earlier));
@@ -81,10 +79,9 @@ class MixedReleasesIT {
           master.member().equals(oneOfEachRole.get(1).member()) ? earlier : current);
       oneOfEachRole.forEach(process -> replace(process, current));
 
-      assertThat(upgrade("finish")).contains("feature level 5, which needs release 0.10");
+      assertThat(upgrade("finish")).contains("feature level 6, which needs release 0.11");
       assertThat(statusJson())
-          .contains("\"featureLevel\":5,\"upgradeHeld\":false,\"rollbackPossible\":false");
-      await().atMost(WAIT_TIMEOUT).until(() -> setNewPolicy().equals("OK"));
+          .contains("\"featureLevel\":6,\"upgradeHeld\":false,\"rollbackPossible\":false");
       assertEarlierReleaseIsRefused();
       writer.interrupt();
       writer.join();
@@ -132,8 +129,8 @@ class MixedReleasesIT {
         .untilAsserted(
             () -> {
               assertThat(sentinel(2).id().isAlive()).isFalse();
-              assertThat(log(sentinel)).content().contains("needs feature level 5");
-              assertThat(log(node)).content().contains("needs feature level 5");
+              assertThat(log(sentinel)).content().contains("needs feature level 6");
+              assertThat(log(node)).content().contains("needs feature level 6");
               assertThat(cluster.view().missing())
                   .anyMatch(
                       line ->
@@ -145,11 +142,6 @@ class MixedReleasesIT {
             });
     cluster.restart(sentinel, current);
     replace(node, current);
-  }
-
-  private String setNewPolicy() throws IOException {
-    return Servers.call(cluster.proxy(), "CONFIG", "SET", "maxmemory-policy", "volatile-lrm")
-        .text();
   }
 
   private Path log(Running process) {

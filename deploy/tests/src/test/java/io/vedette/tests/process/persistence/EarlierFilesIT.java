@@ -154,7 +154,7 @@ class EarlierFilesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"b5e60f3a3", "3c886bd94", "0542b3dfc"})
+  @ValueSource(strings = {"b5e60f3a3", "3c886bd94", "98de612ac"})
   void aKilledClusterOfARecentReleaseKeepsItsData(String commit) throws IOException {
     withCluster(
         commit + "/cluster",
@@ -174,7 +174,7 @@ class EarlierFilesIT {
 
   @Tag("release")
   @ParameterizedTest
-  @ValueSource(strings = {"37cd47b2", "2fbe2fe2", "b4d55876"})
+  @ValueSource(strings = {"37cd47b2", "2fbe2fe2", "b4d55876", "0542b3dfc"})
   void aKilledClusterOfAnOlderReleaseKeepsItsData(String commit) throws IOException {
     aKilledClusterOfARecentReleaseKeepsItsData(commit);
   }
