@@ -28,6 +28,7 @@
     <module>sentinel</module>
     <module>deploy/cluster</module>
     <module>deploy/embedded</module>
+    <module>deploy/bundle</module>
     <module>deploy/bench</module>
     <module>deploy/drill</module>
     <module>deploy/cli</module>

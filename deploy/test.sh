@@ -108,7 +108,7 @@ build_tests() {
   exec 9>"$build_lock"
   lock_build
   say "building the jars and the tests"
-  build_jars -DskipTests package dependency:build-classpath -Dmdep.outputFile=target/test.classpath || die "the build failed"
+  build_jars -DskipTests -Dbundle.skip package dependency:build-classpath -Dmdep.outputFile=target/test.classpath || die "the build failed"
 }
 
 # TIER: builds and unpacks the tarball, unless that has been done with the same files. The system tests run it, so the

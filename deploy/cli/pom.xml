@@ -45,7 +45,7 @@
     </dependency>
     <dependency>
       <groupId>io.vedette</groupId>
-      <artifactId>vedette-embedded-cluster</artifactId>
+      <artifactId>vedette-embedded</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -9,9 +9,10 @@
     <version>0.11.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>vedette-embedded-cluster</artifactId>
+  <artifactId>vedette-embedded</artifactId>
   <name>Vedette: a cluster in one JVM</name>
 
+  <!-- An internal module. Applications get its classes from deploy/bundle. -->
   <dependencies>
     <dependency>
       <groupId>io.vedette</groupId>

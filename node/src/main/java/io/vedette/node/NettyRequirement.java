@@ -19,7 +19,8 @@ public final class NettyRequirement {
               + VERSION
               + ". Otherwise import io.netty:netty-bom:"
               + VERSION
-              + " before other BOMs.");
+              + " before other BOMs. Or replace vedette-node with vedette-embedded-cluster, which"
+              + " has its own Netty.");
     }
   }
 }

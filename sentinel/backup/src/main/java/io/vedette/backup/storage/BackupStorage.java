@@ -35,11 +35,16 @@ public interface BackupStorage {
   /**
    * Returns the storage at a directory or at {@code s3://BUCKET/PREFIX}. Performs no I/O.
    *
-   * @throws IllegalArgumentException if the location is malformed
+   * @throws IllegalArgumentException if the location is malformed or unsupported
    */
   static BackupStorage at(String location) {
     if (location.startsWith(S3Storage.SCHEME)) {
-      return S3Storage.at(location, System.getenv());
+      try {
+        return S3Storage.at(location, System.getenv());
+      } catch (NoClassDefFoundError e) {
+        throw new IllegalArgumentException(
+            "S3 needs the AWS SDK, which the embedded cluster omits; use a directory", e);
+      }
     }
     if (location.matches("\\w+://.*")) {
       throw new IllegalArgumentException("a location must be a directory or s3://BUCKET/PREFIX");
