@@ -6,7 +6,8 @@ import io.netty.channel.uring.IoUringSocketChannel;
 
 /**
  * Asks the kernel for the state of a connection, which is ahead of the events that the event loop
- * has handled.
+ * has handled. It compares class names, because an application that embeds Vedette may lack the
+ * classes of native transports.
  */
 final class TcpState {
   private static final int ESTABLISHED = 1;
@@ -28,10 +29,11 @@ final class TcpState {
   }
 
   private static int stateOf(Channel channel) {
-    if (channel instanceof IoUringSocketChannel socket) {
-      return socket.tcpInfo().state();
-    }
-    return channel instanceof EpollSocketChannel socket ? socket.tcpInfo().state() : ESTABLISHED;
+    return switch (channel.getClass().getName()) {
+      case IO_URING_SOCKET -> ((IoUringSocketChannel) channel).tcpInfo().state();
+      case EPOLL_SOCKET -> ((EpollSocketChannel) channel).tcpInfo().state();
+      default -> ESTABLISHED;
+    };
   }
 
   /**
@@ -39,7 +41,6 @@ final class TcpState {
    * only after megabytes have left it, so a slow reader would look stopped. Always false under NIO.
    */
   static boolean hasSentWithin(Channel channel, long durationMs) {
-    // Compares names, because an embedded server may lack the classes of native transports.
     return channel.isActive()
         && switch (channel.getClass().getName()) {
           case IO_URING_SOCKET ->
