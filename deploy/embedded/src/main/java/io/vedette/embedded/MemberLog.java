@@ -3,6 +3,7 @@ package io.vedette.embedded;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.LoggerContextListener;
 import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.classic.turbo.TurboFilter;
@@ -28,14 +29,19 @@ import org.slf4j.helpers.MessageFormatter;
 /**
  * Writes the events of one embedded member to its log file. The application's appenders get only
  * its warnings and errors, and nothing after its crash. Needs Logback as the backend.
+ *
+ * <p>The filter outlasts a reset of Logback, with which Spring Boot starts. It cannot register a
+ * listener in advance, because Spring also stops Logback, which removes all listeners.
  */
-final class MemberLog extends TurboFilter {
+final class MemberLog extends TurboFilter implements LoggerContextListener {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT);
 
   private final MemberContext member = MemberContext.current();
   private final LogRateLimiter warnings = LogRateLimiter.forAllWarnings();
+  private final LoggerContext backend = (LoggerContext) LoggerFactory.getILoggerFactory();
   private final PrintStream file;
+  private boolean isClosed;
 
   private MemberLog(PrintStream file) {
     this.file = file;
@@ -43,20 +49,47 @@ final class MemberLog extends TurboFilter {
 
   /** Starts the log of the calling member. */
   static void open(Path path) throws IOException {
-    LoggerContext backend = (LoggerContext) LoggerFactory.getILoggerFactory();
     // Unlike a channel, this stream stays open when a thread is interrupted.
     MemberLog log =
         new MemberLog(
             new PrintStream(
                 new FileOutputStream(path.toFile(), true), true, StandardCharsets.UTF_8));
-    backend.addTurboFilter(log);
-    log.member.onHalt(
-        MemberContext.Stage.LOG,
-        () -> {
-          backend.getTurboFilterList().remove(log);
-          log.file.close();
-        });
+    log.backend.addTurboFilter(log);
+    log.member.onHalt(MemberContext.Stage.LOG, log::close);
   }
+
+  private synchronized void close() {
+    isClosed = true;
+    backend.getTurboFilterList().remove(this);
+    file.close();
+  }
+
+  /** A reset stops the filters, removes them, and then calls the listeners. */
+  @Override
+  public void stop() {
+    backend.addListener(this);
+  }
+
+  @Override
+  public synchronized void onReset(LoggerContext context) {
+    if (!isClosed) {
+      backend.addTurboFilter(this);
+    }
+  }
+
+  @Override
+  public boolean isResetResistant() {
+    return false;
+  }
+
+  @Override
+  public void onStart(LoggerContext context) {}
+
+  @Override
+  public void onStop(LoggerContext context) {}
+
+  @Override
+  public void onLevelChange(Logger logger, Level level) {}
 
   @Override
   public FilterReply decide(
