@@ -2,6 +2,7 @@ package io.vedette.embedded;
 
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
+import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Directories;
@@ -10,6 +11,7 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterLayout;
 import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.FreePorts;
 import io.vedette.cluster.process.PortReservations;
 import io.vedette.cluster.view.ClusterInventory;
@@ -30,7 +32,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,8 +52,8 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * <p>It runs the real nodes, sentinels and proxy, connected over loopback. Several clusters can run
- * at once. A method that fails throws a {@link ClusterException}. Thread-safe.
+ * <p>It runs the real nodes, sentinels and proxies, connected over loopback. Several clusters can
+ * run at once. A method that fails throws a {@link ClusterException}. Thread-safe.
  */
 public final class VedetteCluster implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(VedetteCluster.class);
@@ -65,7 +69,7 @@ public final class VedetteCluster implements AutoCloseable {
   private VedetteCluster(
       Path directory,
       ClusterLayout layout,
-      Function<ProcessRole, List<String>> arguments,
+      Function<ClusterMember, List<String>> arguments,
       Deque<AutoCloseable> resources) {
     this.state = layout.initialState(directory);
     this.access = state.access();
@@ -73,7 +77,7 @@ public final class VedetteCluster implements AutoCloseable {
     this.resources = resources;
     this.members =
         layout.members().stream()
-            .map(it -> new VedetteMember(this, it, arguments.apply(it.role())))
+            .map(it -> new VedetteMember(this, it, arguments.apply(it)))
             .toList();
   }
 
@@ -90,6 +94,7 @@ public final class VedetteCluster implements AutoCloseable {
   static VedetteCluster start(
       Optional<Path> given,
       Function<FreePorts, ClusterLayout> chooseLayout,
+      int proxyCount,
       Function<ProcessRole, List<String>> arguments) {
     NettyRequirement.check(VedetteCluster.class.getClassLoader());
     Deque<AutoCloseable> resources = new ConcurrentLinkedDeque<>();
@@ -98,11 +103,18 @@ public final class VedetteCluster implements AutoCloseable {
       // The ports of a crashed member stay reserved for its restart.
       PortReservations reservations = new PortReservations();
       resources.push(reservations);
-      ClusterLayout layout = chooseLayout.apply(FreePorts.search(reservations));
+      FreePorts ports = FreePorts.search(reservations);
+      ProxyLayout proxies = ProxyLayout.extend(chooseLayout.apply(ports), proxyCount, ports);
+      ClusterLayout layout = proxies.layout();
       layout.write(directory, LOG::info);
-      VedetteCluster cluster = new VedetteCluster(directory, layout, arguments, resources);
+      VedetteCluster cluster =
+          new VedetteCluster(
+              directory,
+              layout,
+              it -> proxies.arguments(it, arguments.apply(it.role())),
+              resources);
       resources.push(() -> VedetteMember.crashForGood(cluster.members));
-      VedetteMember.start(cluster.members);
+      cluster.startMembers();
       cluster.awaitReady();
       return cluster;
     } catch (IOException e) {
@@ -111,6 +123,16 @@ public final class VedetteCluster implements AutoCloseable {
     } catch (RuntimeException | Error e) {
       close(resources);
       throw e;
+    }
+  }
+
+  /** Further proxies start last, so that the sentinels advertise the one of {@link #uri}. */
+  private void startMembers() {
+    int furtherFrom = members.indexOf(proxy()) + 1;
+    VedetteMember.start(members.subList(0, furtherFrom));
+    if (furtherFrom < members.size()) {
+      advertisedProxy();
+      VedetteMember.start(members.subList(furtherFrom, members.size()));
     }
   }
 
@@ -128,17 +150,17 @@ public final class VedetteCluster implements AutoCloseable {
     return directory;
   }
 
-  /** Returns the proxy's host. */
+  /** Returns the first proxy's host. */
   public String host() {
     return state.proxy().host();
   }
 
-  /** Returns the proxy's port. */
+  /** Returns the first proxy's port. */
   public int port() {
     return state.proxy().port();
   }
 
-  /** Returns the proxy's URI without a password, such as {@code redis://127.0.0.1:14005}. */
+  /** Returns the first proxy's URI without a password, such as {@code redis://127.0.0.1:14005}. */
   public String uri() {
     return (access.encryption().isPresent() ? "rediss://" : "redis://") + state.proxy();
   }
@@ -164,7 +186,7 @@ public final class VedetteCluster implements AutoCloseable {
     return state.dir();
   }
 
-  /** Returns the sentinels, the nodes and the proxy, whether they run or not. */
+  /** Returns the sentinels, the nodes and the proxies, whether they run or not. */
   public List<VedetteMember> members() {
     return members;
   }
@@ -180,8 +202,68 @@ public final class VedetteCluster implements AutoCloseable {
             () -> new ClusterException("unknown member '" + name + "'; choose from " + members));
   }
 
+  /** Returns the first proxy, which is the one of {@link #uri}. */
   public VedetteMember proxy() {
-    return members.getLast();
+    return proxies().getFirst();
+  }
+
+  /** Returns all proxies, whether they run or not. */
+  public List<VedetteMember> proxies() {
+    return withRole(ProcessRole.PROXY).toList();
+  }
+
+  private Stream<VedetteMember> withRole(ProcessRole role) {
+    return members.stream().filter(it -> it.layout().role() == role);
+  }
+
+  /**
+   * Returns the proxy that the sentinels give to their clients, which is the first one until it
+   * fails. While they change to another proxy, it waits.
+   */
+  public VedetteMember advertisedProxy() {
+    return poll(
+        "the sentinels agree on no running proxy",
+        () -> {
+          List<Integer> ports =
+              withRole(ProcessRole.SENTINEL)
+                  .filter(VedetteMember::isReachable)
+                  .map(this::queryAdvertisedPort)
+                  .distinct()
+                  .toList();
+          return withRole(ProcessRole.PROXY)
+              .filter(it -> it.isReachable() && ports.equals(List.of(it.layout().port())))
+              .findAny();
+        });
+  }
+
+  /** Returns 0 if the sentinel names no proxy or does not answer. */
+  private int queryAdvertisedPort(VedetteMember sentinel) {
+    try (RespClient client = connect(sentinel)) {
+      return client.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", database)
+              instanceof Reply.Many address
+          ? Integer.parseInt(address.items().getLast().text())
+          : 0;
+    } catch (IOException _) {
+      return 0;
+    }
+  }
+
+  private RespClient connect(VedetteMember member) throws IOException {
+    return RespClient.connect(member.layout().address(), (int) TIMEOUT.toMillis(), access);
+  }
+
+  /** Like {@link VedetteMember#dropNextReply}, for whichever proxy answers the next write. */
+  public void dropNextReply() {
+    List<VedetteMember> running =
+        withRole(ProcessRole.PROXY).filter(VedetteMember::isRunning).toList();
+    ClusterException.require(!running.isEmpty(), "no proxy is running; restart one first");
+    AtomicBoolean isPending = new AtomicBoolean(true);
+    running.forEach(it -> it.dropNextReply(isPending));
+  }
+
+  /** {@linkplain VedetteMember#heal Heals} all members. It restarts none of them. */
+  public void heal() {
+    members.forEach(VedetteMember::heal);
   }
 
   /** Returns the node with the master of a key's shard. During a failover, it waits for one. */
@@ -200,37 +282,46 @@ public final class VedetteCluster implements AutoCloseable {
   }
 
   /**
-   * Waits until every shard has a master with its replicas in sync, and the proxy serves. All
-   * members must be running.
+   * Waits until every shard has a master with its replicas in sync, and the proxies serve. All
+   * members must be running, and none may be isolated.
    */
   public void awaitReady() {
+    members.forEach(VedetteMember::requireReachable);
     await(
         "the cluster is not ready",
         view -> {
-          members.forEach(VedetteMember::requireRunning);
+          members.forEach(VedetteMember::requireReachable);
           return Optional.of(view).filter(it -> it.missing().isEmpty());
         });
   }
 
   private <T> T await(String failure, Function<ClusterView, Optional<T>> condition) {
+    return poll(failure, () -> condition.apply(ClusterView.look(inventory())));
+  }
+
+  private <T> T poll(String failure, Supplier<Optional<T>> attempt) {
     for (long startMs = Timeout.nowMs(); ; PollSleep.ms(POLL_MS)) {
       ClusterException.require(!resources.isEmpty(), "the cluster is closed");
-      ClusterView view = ClusterView.look(inventory());
-      Optional<T> result = condition.apply(view);
+      Optional<T> result = attempt.get();
       if (result.isPresent()) {
         return result.get();
       }
       if (Timeout.nowMs() - startMs >= TIMEOUT.toMillis()) {
         throw ClusterException.format(
             "%s after %d s:\n  %s",
-            failure, TIMEOUT.toSeconds(), String.join("\n  ", view.missing()));
+            failure,
+            TIMEOUT.toSeconds(),
+            String.join("\n  ", ClusterView.look(inventory()).missing()));
       }
     }
   }
 
   /** Deletes all keys, functions and scripts, using ordinary client commands. */
   public void flush() {
-    try (RespClient client = RespClient.connect(state.proxy(), (int) TIMEOUT.toMillis(), access)) {
+    VedetteMember proxy =
+        withRole(ProcessRole.PROXY).filter(VedetteMember::isReachable).findFirst().orElse(proxy());
+    proxy.requireReachable();
+    try (RespClient client = connect(proxy)) {
       client.require("FLUSHALL");
       client.require("FUNCTION", "FLUSH");
       client.require("SCRIPT", "FLUSH");

@@ -23,6 +23,7 @@ public final class VedetteClusterOptions {
   private final int shards;
   private final OptionalInt replicas;
   private final int sentinels;
+  private final int proxies;
   private final int zones;
   private final List<Setting> settings;
   private final Optional<Path> directory;
@@ -33,6 +34,7 @@ public final class VedetteClusterOptions {
         ClusterOptions.defaults().shards(),
         OptionalInt.empty(),
         ClusterOptions.defaults().sentinels(),
+        1,
         0,
         List.of(),
         Optional.empty());
@@ -43,6 +45,7 @@ public final class VedetteClusterOptions {
       int shards,
       OptionalInt replicas,
       int sentinels,
+      int proxies,
       int zones,
       List<Setting> settings,
       Optional<Path> directory) {
@@ -50,6 +53,7 @@ public final class VedetteClusterOptions {
     this.shards = shards;
     this.replicas = replicas;
     this.sentinels = sentinels;
+    this.proxies = proxies;
     this.zones = zones;
     this.settings = settings;
     this.directory = directory;
@@ -57,27 +61,35 @@ public final class VedetteClusterOptions {
 
   public VedetteClusterOptions nodes(int count) {
     return new VedetteClusterOptions(
-        count, shards, replicas, sentinels, zones, settings, directory);
+        count, shards, replicas, sentinels, proxies, zones, settings, directory);
   }
 
   public VedetteClusterOptions shards(int count) {
-    return new VedetteClusterOptions(nodes, count, replicas, sentinels, zones, settings, directory);
+    return new VedetteClusterOptions(
+        nodes, count, replicas, sentinels, proxies, zones, settings, directory);
   }
 
   /** Sets the replicas per shard. The default is 2, or fewer if there are not enough nodes. */
   public VedetteClusterOptions replicas(int count) {
     return new VedetteClusterOptions(
-        nodes, shards, OptionalInt.of(count), sentinels, zones, settings, directory);
+        nodes, shards, OptionalInt.of(count), sentinels, proxies, zones, settings, directory);
   }
 
   public VedetteClusterOptions sentinels(int count) {
-    return new VedetteClusterOptions(nodes, shards, replicas, count, zones, settings, directory);
+    return new VedetteClusterOptions(
+        nodes, shards, replicas, count, proxies, zones, settings, directory);
+  }
+
+  /** Sets the number of proxies. With more than one, Sentinel clients outlast a proxy's failure. */
+  public VedetteClusterOptions proxies(int count) {
+    return new VedetteClusterOptions(
+        nodes, shards, replicas, sentinels, count, zones, settings, directory);
   }
 
   /** Spreads the members over this many availability zones. */
   public VedetteClusterOptions zones(int count) {
     return new VedetteClusterOptions(
-        nodes, shards, replicas, sentinels, count, settings, directory);
+        nodes, shards, replicas, sentinels, proxies, count, settings, directory);
   }
 
   /** Sets a directive, as {@code up --set DIRECTIVE=VALUE} does. */
@@ -85,13 +97,21 @@ public final class VedetteClusterOptions {
     List<Setting> all =
         Stream.concat(settings.stream(), Stream.of(Setting.parse(directive + "=" + value)))
             .toList();
-    return new VedetteClusterOptions(nodes, shards, replicas, sentinels, zones, all, directory);
+    return new VedetteClusterOptions(
+        nodes, shards, replicas, sentinels, proxies, zones, all, directory);
   }
 
   /** Uses a new or empty directory, whose data and logs remain after the cluster has closed. */
   public VedetteClusterOptions directory(Path path) {
     return new VedetteClusterOptions(
-        nodes, shards, replicas, sentinels, zones, settings, Optional.of(path.toAbsolutePath()));
+        nodes,
+        shards,
+        replicas,
+        sentinels,
+        proxies,
+        zones,
+        settings,
+        Optional.of(path.toAbsolutePath()));
   }
 
   /**
@@ -112,7 +132,7 @@ public final class VedetteClusterOptions {
    */
   VedetteCluster start(
       Function<FreePorts, ClusterLayout> layout, Function<ProcessRole, List<String>> arguments) {
-    return VedetteCluster.start(directory, layout, arguments);
+    return VedetteCluster.start(directory, layout, proxies, arguments);
   }
 
   ClusterOptions toClusterOptions(int port, boolean isPortFixed) {

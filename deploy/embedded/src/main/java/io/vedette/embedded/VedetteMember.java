@@ -9,8 +9,10 @@ import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.node.process.NodeProcess;
 import io.vedette.node.process.ProxyProcess;
 import io.vedette.runtime.process.EmbeddedContext;
+import io.vedette.runtime.process.MemberFaults;
 import io.vedette.sentinel.SentinelProcess;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -28,6 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class VedetteMember {
   private static final long TIMEOUT_SECONDS = 120;
+  private static final Duration MAX_DELAY = Duration.ofMinutes(1);
   private static final String LOGBACK = "ch.qos.logback.";
 
   private final VedetteCluster cluster;
@@ -66,9 +70,13 @@ public final class VedetteMember {
     await(crashed.exitStatus(), "has not stopped");
   }
 
-  /** Stops the member as SIGTERM would. A node first hands over its masters and saves its data. */
+  /**
+   * Heals the member, and stops it as SIGTERM would. A node first hands over its masters and saves
+   * its data.
+   */
   public void stop() {
     EmbeddedContext stopping = run;
+    stopping.faults().heal();
     if (!stopping.isHalted()) {
       stopping.signal("TERM");
     }
@@ -88,7 +96,65 @@ public final class VedetteMember {
   public void handOver() {
     ClusterException.require(
         layout.role() == ProcessRole.NODE, name() + " is not a node, so it has no master");
+    requireReachable();
     cluster.handOver(this);
+  }
+
+  /**
+   * Makes the member a silent host until {@link #heal}. It keeps running and its ports stay open,
+   * but it receives nothing and sends nothing, to clients or to other members.
+   */
+  public void isolate() {
+    faults().isolate();
+  }
+
+  /**
+   * Delays all that the member sends until {@link #heal}, so each round trip to it takes this much
+   * longer.
+   *
+   * @param delay at most one minute; it replaces an earlier delay
+   */
+  public void delay(Duration delay) {
+    ClusterException.require(
+        !delay.isNegative() && delay.compareTo(MAX_DELAY) <= 0,
+        "the delay must be 0 to " + MAX_DELAY.toMillis() + " ms");
+    faults().delay(delay);
+  }
+
+  /**
+   * Makes this proxy run the next write of any client, and then close that client's connection in
+   * place of the reply. A script, {@code EXEC} and {@code PUBLISH} count as writes. A command that
+   * returns an error does not.
+   */
+  public void dropNextReply() {
+    dropNextReply(new AtomicBoolean(true));
+  }
+
+  void dropNextReply(AtomicBoolean isPending) {
+    ClusterException.require(
+        layout.role() == ProcessRole.PROXY, name() + " is not a proxy, so it has no clients");
+    faults().dropNextReply(isPending);
+  }
+
+  /**
+   * Ends the member's isolation, its delay and a pending {@link #dropNextReply}. The traffic that
+   * has waited then arrives. A member that has crashed stays down until {@link #restart}.
+   */
+  public void heal() {
+    run.faults().heal();
+  }
+
+  private MemberFaults faults() {
+    requireRunning();
+    return run.faults();
+  }
+
+  boolean isReachable() {
+    return isRunning() && !run.faults().isIsolated();
+  }
+
+  void requireReachable() {
+    ClusterException.require(!faults().isIsolated(), name() + " is isolated; heal it first");
   }
 
   /** Starts members in parallel. One that fails is stopped again. */
@@ -166,7 +232,7 @@ public final class VedetteMember {
     }
   }
 
-  void requireRunning() {
+  private void requireRunning() {
     if (!isRunning()) {
       throw ClusterException.format(
           "%s is not running; call its restart() first. Last lines of its log:\n%s",
@@ -181,7 +247,14 @@ public final class VedetteMember {
         layout.address(),
         Optional.of(Address.local(layout.httpPort())),
         ProcessHandle.current().pid(),
-        isRunning() ? ClusterInventory.Condition.RUNNING : ClusterInventory.Condition.ENDED);
+        condition());
+  }
+
+  private ClusterInventory.Condition condition() {
+    if (!isRunning()) {
+      return ClusterInventory.Condition.ENDED;
+    }
+    return isReachable() ? ClusterInventory.Condition.RUNNING : ClusterInventory.Condition.SILENT;
   }
 
   @Override

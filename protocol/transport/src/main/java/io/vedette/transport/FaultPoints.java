@@ -2,6 +2,7 @@ package io.vedette.transport;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
+import io.vedette.runtime.process.EmbeddedContext;
 import io.vedette.runtime.process.MemberContext;
 
 /**
@@ -73,8 +74,9 @@ public final class FaultPoints {
 
   /** Called for each new channel. */
   public static Network network() {
-    MemberContext member = MemberContext.current();
-    return member.isEmbedded() ? new HaltGate(member) : network;
+    return MemberContext.current() instanceof EmbeddedContext member
+        ? HaltGate.of(member)
+        : network;
   }
 
   /** Called for each lease check. */

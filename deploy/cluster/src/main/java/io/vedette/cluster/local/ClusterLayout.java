@@ -155,6 +155,11 @@ public record ClusterLayout(ClusterOptions options, List<ClusterMember> members)
     return before != 0 && ports.take(before) ? before : ports.block(1);
   }
 
+  /** Returns the proxy's read-only port; 0 if it has none. */
+  public int replicaPort() {
+    return options.lastValue(REPLICA_PORT).map(String::strip).map(Integer::parseInt).orElse(0);
+  }
+
   /** Returns the state of this cluster before any of its members has started. */
   public ClusterStateFile initialState(Path dir) {
     List<Running> none = members.stream().map(it -> new Running(it, ProcessId.NONE)).toList();

@@ -27,6 +27,7 @@ public final class EmbeddedContext extends MemberContext {
   private final String name;
   private final Map<String, ByteBuffer> sharedMemory;
   private final Map<Stage, Queue<AutoCloseable>> steps = new EnumMap<>(Stage.class);
+  private final MemberFaults faults = new MemberFaults();
   private final Queue<Runnable> hooks = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean isExiting = new AtomicBoolean();
   private final AtomicBoolean isHalted = new AtomicBoolean();
@@ -50,6 +51,10 @@ public final class EmbeddedContext extends MemberContext {
 
   public Map<String, ByteBuffer> sharedMemory() {
     return sharedMemory;
+  }
+
+  public MemberFaults faults() {
+    return faults;
   }
 
   /** Runs a task on a new thread of this member. */
@@ -111,6 +116,8 @@ public final class EmbeddedContext extends MemberContext {
 
   private void tearDown(int status) {
     try {
+      // A step may wait for a connection whose close a fault holds back.
+      faults.heal();
       runSteps();
     } finally {
       // A thread that the whole JVM shares may have inherited this context.

@@ -5,6 +5,7 @@ import io.netty.channel.unix.UnixChannel;
 import io.vedette.auth.acl.Account;
 import io.vedette.node.proxy.client.ClientOutput;
 import io.vedette.node.proxy.client.ClientRegistry;
+import io.vedette.node.proxy.client.CommandDispatch;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.SessionSnapshot;
@@ -32,7 +33,8 @@ import org.slf4j.LoggerFactory;
  * ProxySession} and flushes the replies once per event loop iteration. While the session is paused,
  * it stops reading from the socket (backpressure).
  */
-final class ProxyConnection extends ClientChannelHandler implements ClientOutput {
+sealed class ProxyConnection extends ClientChannelHandler implements ClientOutput
+    permits ReplyDroppingConnection {
   private static final Logger LOG = LoggerFactory.getLogger(ProxyConnection.class);
   private static final byte[] TOO_MANY =
       "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -112,13 +114,17 @@ final class ProxyConnection extends ClientChannelHandler implements ClientOutput
             channel::close,
             this::inLoop);
     info.setReadOnly(isReadOnly);
-    session = new ProxySession(loop.core(), loop.router(), this, info);
+    session = new ProxySession(loop.core(), dispatch(), this, info);
     loop.users().onConnected(info);
     registry.add(info);
     loop.add(this);
     if (handoffSnapshot != null) {
       unpack();
     }
+  }
+
+  CommandDispatch dispatch() {
+    return loop.router();
   }
 
   @Override

@@ -27,6 +27,8 @@ import io.vedette.node.proxy.local.ProxyProcessInfo;
 import io.vedette.node.proxy.upstream.link.UpstreamHandshake;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.memory.MemoryLedger;
+import io.vedette.runtime.process.EmbeddedContext;
+import io.vedette.runtime.process.MemberContext;
 import io.vedette.runtime.process.WarmUpThreads;
 import io.vedette.transport.BindAddress;
 import io.vedette.transport.ConnectionLimiter;
@@ -261,7 +263,9 @@ public final class ProxyPort implements AutoCloseable {
     client.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
     client.config().setAutoClose(false);
     client.config().setWriteBufferWaterMark(new WriteBufferWaterMark(OUTPUT_LOW, OUTPUT_HIGH));
-    return new ProxyConnection(loop, handedOffSession, isReadOnly);
+    return MemberContext.current() instanceof EmbeddedContext member
+        ? new ReplyDroppingConnection(loop, handedOffSession, isReadOnly, member.faults())
+        : new ProxyConnection(loop, handedOffSession, isReadOnly);
   }
 
   /** Adopts a connection that another process has {@linkplain HandoffSender handed off}. */
