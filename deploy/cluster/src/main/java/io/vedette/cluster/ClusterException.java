@@ -3,7 +3,8 @@ package io.vedette.cluster;
 import java.util.Locale;
 
 /** A failed operation, with a message for the user. Reported without a stack trace. */
-public sealed class ClusterException extends RuntimeException permits NoSentinelReachableException {
+public sealed class ClusterException extends RuntimeException
+    permits MisplacedKeysException, NoSentinelReachableException {
   private static final long serialVersionUID = 1L;
 
   public ClusterException(String message) {

@@ -30,6 +30,12 @@ public record SentinelGroup(
    */
   public static final String REDIRECT_FOREIGN_KEYS = "redirect-foreign-keys";
 
+  /** A value of {@link #REDIRECT_FOREIGN_KEYS}: the shards may still hold older misplaced keys. */
+  private static final int REDIRECTS = 1;
+
+  /** A value of {@link #REDIRECT_FOREIGN_KEYS}. Releases before 0.11 treat all values alike. */
+  private static final int REDIRECTS_WITHOUT_MISPLACED_KEYS = 2;
+
   /** The setting that holds the database's default for the nodes' directive of the same name. */
   public static final String SCRIPT_TIMEOUT = "script-timeout-ms";
 
@@ -108,6 +114,24 @@ public record SentinelGroup(
 
   public SentinelGroup withFeatureLevel(FeatureLevel level) {
     return withSetting(FEATURE_LEVEL, level.number());
+  }
+
+  public boolean redirectsForeignKeys() {
+    return settings.containsKey(REDIRECT_FOREIGN_KEYS);
+  }
+
+  public SentinelGroup withRedirects() {
+    return redirectsForeignKeys() ? this : withSetting(REDIRECT_FOREIGN_KEYS, REDIRECTS);
+  }
+
+  /** Returns whether it is known that no client has stored a key on the wrong shard. */
+  public boolean excludesMisplacedKeys() {
+    return settings.getOrDefault(REDIRECT_FOREIGN_KEYS, 0) == REDIRECTS_WITHOUT_MISPLACED_KEYS;
+  }
+
+  /** Records that no shard holds a misplaced key, and makes the shards refuse new ones. */
+  public SentinelGroup withoutMisplacedKeys() {
+    return isNone() ? this : withSetting(REDIRECT_FOREIGN_KEYS, REDIRECTS_WITHOUT_MISPLACED_KEYS);
   }
 
   /** Returns whether another site could be promoted from this cluster's archive. */

@@ -194,9 +194,27 @@ public record Topology(
 
   /** Whether a direct client can create a key on a shard that does not own its slot. */
   public boolean acceptsForeignKeys() {
-    return shards.size() > 1
-        && !hasMoved()
-        && !sentinels.settings().containsKey(SentinelGroup.REDIRECT_FOREIGN_KEYS);
+    return shards.size() > 1 && !hasMoved() && !sentinels.redirectsForeignKeys();
+  }
+
+  /**
+   * Whether the database's first migrations are planned, and may start only if no shard holds a key
+   * of another shard. A migration would delete such a key without copying it.
+   */
+  public boolean awaitsKeyCheck() {
+    return !hasMoved()
+        && !sentinels.excludesMisplacedKeys()
+        && !moves.isEmpty()
+        && moves.stream().allMatch(move -> move.phase() == SlotMove.Phase.PLANNED);
+  }
+
+  /** Returns the shards whose masters must count their misplaced keys now. */
+  public List<Shard> shardsToCheck() {
+    return awaitsKeyCheck()
+        ? shards.stream()
+            .filter(shard -> !shard.slots().isEmpty() && shard.slots().size() < SlotRange.SLOTS)
+            .toList()
+        : List.of();
   }
 
   public Topology withDatabaseId(long id) {

@@ -55,7 +55,7 @@ public enum AgreedSetting {
   /** Adds the settings that only a new database gets, so that an upgrade changes no behavior. */
   public static SentinelGroup ofNewDatabase(SentinelGroup group) {
     return withScriptTimeout(withDefaults(group))
-        .withSetting(SentinelGroup.REDIRECT_FOREIGN_KEYS, 1)
+        .withRedirects()
         .withSetting(SentinelGroup.REDIS_VERSION, RedisVersion.CURRENT.number());
   }
 

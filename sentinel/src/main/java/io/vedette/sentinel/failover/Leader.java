@@ -555,12 +555,14 @@ public final class Leader {
     if (config.placement().hasRules() && !level.isAtLeast(FeatureLevel.RELEASE_0_9)) {
       level = FeatureLevel.RELEASE_0_9;
     }
-    // The incarnation is a random number, so it can serve as the database ID.
+    SentinelGroup group =
+        AgreedSetting.ofNewDatabase(reconciler.groupChanges().current(nowMs))
+            .withFeatureLevel(level);
+    // The incarnation is a random number, so it can serve as the database ID. A standby inherits
+    // the misplaced keys of its primary.
     return created
         .withDatabaseId(config.incarnation() | 1)
-        .withSentinels(
-            AgreedSetting.ofNewDatabase(reconciler.groupChanges().current(nowMs))
-                .withFeatureLevel(level));
+        .withSentinels(config.isStandby() ? group : group.withoutMisplacedKeys());
   }
 
   private Optional<Topology> propose(

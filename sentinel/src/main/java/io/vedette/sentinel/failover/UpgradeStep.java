@@ -23,7 +23,7 @@ public enum UpgradeStep {
       case FINISH -> group.withUpgradeHeld(false);
       case DEFAULTS -> AgreedSetting.withDefaults(group);
       case SCRIPTS -> AgreedSetting.withScriptTimeout(group);
-      case REDIRECTS -> group.withSetting(SentinelGroup.REDIRECT_FOREIGN_KEYS, 1);
+      case REDIRECTS -> group.withRedirects();
     };
   }
 }

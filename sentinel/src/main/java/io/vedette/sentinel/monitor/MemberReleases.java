@@ -120,6 +120,11 @@ public final class MemberReleases {
         + " or later";
   }
 
+  /** Returns whether the process at this control address runs an earlier release. */
+  public boolean isOld(Endpoint control) {
+    return old.containsKey(control);
+  }
+
   /** Describes the running processes that are too old for the committed level. */
   public List<Problem> refusedProcesses(long nowMs) {
     return old.values().stream()

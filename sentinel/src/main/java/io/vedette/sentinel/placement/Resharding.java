@@ -226,6 +226,9 @@ public final class Resharding {
     if (topology.moves().isEmpty()) {
       return withoutEmptyShards(topology);
     }
+    if (topology.awaitsKeyCheck() && !keyCheck(topology).hasPassed()) {
+      return topology;
+    }
     List<SlotMove> moves = new ArrayList<>();
     for (SlotMove move : topology.moves()) {
       if (!isFinished(topology, move)) {
@@ -250,7 +253,21 @@ public final class Resharding {
         busy.add(move.to());
       }
     }
-    return moves.equals(topology.moves()) ? topology : withoutEmptyShards(topology.with(moves));
+    if (moves.equals(topology.moves())) {
+      return topology;
+    }
+    Topology next = withoutEmptyShards(topology.with(moves));
+    return topology.awaitsKeyCheck()
+        ? next.withSentinels(next.sentinels().withoutMisplacedKeys())
+        : next;
+  }
+
+  /** Returns the state of the check that precedes a database's first migration. */
+  public KeyCheck keyCheck(Topology topology) {
+    return KeyCheck.of(
+        topology.shardsToCheck(),
+        shard -> progress(topology, topology.moves().getFirst(), shard.name()),
+        shard -> monitor.releases().isOld(shard.masterCopy().control()));
   }
 
   private boolean isFinished(Topology topology, SlotMove move) {

@@ -32,6 +32,7 @@ import io.vedette.sentinel.monitor.Members.Member;
 import io.vedette.sentinel.monitor.PeerObservation;
 import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.monitor.Tilt;
+import io.vedette.sentinel.placement.KeyCheck;
 import io.vedette.sentinel.view.StateMaps.FailoverPhase;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -324,7 +325,18 @@ public final class CoreViews implements SentinelViews {
 
   @Override
   public List<MoveView> moves() {
-    return topology().moves().stream().map(this::describe).toList();
+    KeyCheck check = reconciler.resharding().keyCheck(topology());
+    List<SlotMove> moves = topology().moves();
+    if (check.hasPassed()) {
+      return moves.stream().map(this::describe).toList();
+    }
+    return moves.stream()
+        .map(
+            move ->
+                move.equals(moves.getFirst())
+                    ? new MoveView(move, check.misplacedKeys(), 0, check.problemReason())
+                    : new MoveView(move, 0, 0, ""))
+        .toList();
   }
 
   private MoveView describe(SlotMove move) {
@@ -336,6 +348,7 @@ public final class CoreViews implements SentinelViews {
         progress
             .filter(it -> !it.problemReason().isEmpty())
             .or(() -> reconciler.resharding().progress(topology(), move, move.to()))
+            .filter(_ -> move.phase() != SlotMove.Phase.PLANNED)
             .map(SlotMoveProgress::problemReason)
             .orElseGet(() -> describeTargetProblems(move));
     return progress

@@ -7,7 +7,6 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
 import io.vedette.protocol.slot.KeyPlacement;
-import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.runtime.config.ConfigTokenizer;
 import java.io.IOException;
@@ -36,11 +35,16 @@ final class MisplacedKeys {
     this.progress = progress;
   }
 
-  /** Throws if a shard has such keys, because their clients would get errors after the adoption. */
-  static void requireNone(ClusterView view, Consumer<String> progress) {
+  /**
+   * Lists such keys, and throws if there are any.
+   *
+   * @param refusal names what does not happen in that case
+   */
+  static void requireNone(ClusterView view, String refusal, Consumer<String> progress) {
     ClusterException.require(!view.shards().isEmpty(), "no sentinel reports the shards");
     List<String> findings =
         view.shards().stream()
+            .filter(shard -> !shard.slots().isEmpty())
             .flatMap(
                 shard ->
                     new MisplacedKeys(shard, view.placement(), progress)
@@ -48,8 +52,8 @@ final class MisplacedKeys {
             .toList();
     ClusterException.require(
         findings.isEmpty(),
-        SentinelGroup.REDIRECT_FOREIGN_KEYS
-            + " was not applied, because shards hold keys of other shards:\n"
+        refusal
+            + ", because shards hold keys of other shards:\n"
             + String.join("\n", findings)
             + "\nConnect their clients to a proxy. For each listed key, run DUMP and PTTL at its"
             + " address, and RESTORE through a proxy (with a TTL of 0 if it has none). DEL it at its"

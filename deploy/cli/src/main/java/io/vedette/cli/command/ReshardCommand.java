@@ -4,8 +4,10 @@ import io.vedette.cli.advice.PlacementAdvice;
 import io.vedette.cli.advice.SampledCall;
 import io.vedette.cli.advice.WorkloadSampling;
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.MisplacedKeysException;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ReshardClient;
 import io.vedette.cluster.view.ShardLayout;
 import io.vedette.protocol.resp.Refusal;
@@ -92,6 +94,25 @@ final class ReshardCommand implements Callable<Integer> {
     Optional<KeyPlacement> newPlacement = validate();
     ClusterInventory inventory = cluster.inventory();
     ReshardClient client = new ReshardClient(inventory, System.out::println);
+    // The masters check their keys too, but only after the sentinels have created the new shards.
+    if (!operation.cancels && !isDryRun && client.layout().acceptsForeignKeys()) {
+      requireNoMisplacedKeys(inventory);
+    }
+    try {
+      return reshard(inventory, client, newPlacement);
+    } catch (MisplacedKeysException e) {
+      requireNoMisplacedKeys(inventory);
+      throw e;
+    }
+  }
+
+  private static void requireNoMisplacedKeys(ClusterInventory inventory) {
+    MisplacedKeys.requireNone(
+        ClusterView.look(inventory), "no slots were moved", System.out::println);
+  }
+
+  private int reshard(
+      ClusterInventory inventory, ReshardClient client, Optional<KeyPlacement> newPlacement) {
     long startNs = System.nanoTime();
     if (operation.cancels) {
       client.cancel();

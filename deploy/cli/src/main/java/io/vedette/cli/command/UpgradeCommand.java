@@ -189,7 +189,8 @@ final class UpgradeCommand implements Runnable {
             sentinels.addDefaults();
           } else if (directive.equals(SentinelGroup.REDIRECT_FOREIGN_KEYS)) {
             requireLevel(view, FeatureLevel.RELEASE_0_9, directive);
-            MisplacedKeys.requireNone(ClusterView.look(inventory), System.out::println);
+            MisplacedKeys.requireNone(
+                ClusterView.look(inventory), directive + " was not applied", System.out::println);
             sentinels.redirectForeignKeys();
           } else {
             proxy.require("CONFIG", "SET", directive, missing.get(directive));

@@ -8,6 +8,7 @@ import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.MisplacedKeysException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
 import io.vedette.protocol.resp.ErrorCode;
@@ -50,6 +51,10 @@ public final class ReshardClient {
       long keys,
       long expectedKeys,
       String problemReason) {
+    boolean isBlockedByMisplacedKeys() {
+      return phase.equals("planned") && keys > 0;
+    }
+
     /** Describes the migration for the operator. */
     public String text() {
       String what = "slots " + slots + " " + from + " -> " + to + ": " + phase;
@@ -287,11 +292,13 @@ public final class ReshardClient {
    * It never repeats the request, because another operator may have canceled it.
    *
    * @param shards the expected number of shards; 0 for any
+   * @throws MisplacedKeysException after it has canceled a reshard that such keys prevent
    */
   public void await(int shards) {
     long idleSinceMs = nowMs();
     long lastReportMs = idleSinceMs - REPORT_INTERVAL_MS;
     boolean hasBegun = false;
+    boolean isRefused = false;
     String told = "";
     while (true) {
       boolean hasExpired = (hasBegun ? SETTLING : timeout).hasExpiredSince(idleSinceMs);
@@ -299,9 +306,14 @@ public final class ReshardClient {
       List<Move> moves = moves(topology);
       int count = topology.get("shards").items().size();
       long nowMs = nowMs();
-      if (!moves.isEmpty()) {
+      if (moves.stream().anyMatch(Move::isBlockedByMisplacedKeys)) {
+        isRefused = true;
+        cancel();
+      } else if (!moves.isEmpty()) {
         idleSinceMs = nowMs;
         hasBegun = true;
+      } else if (isRefused) {
+        throw new MisplacedKeysException();
       } else if (shards == 0 || count == shards) {
         return;
       } else if (hasExpired) {
@@ -311,7 +323,10 @@ public final class ReshardClient {
       }
       boolean isOverdue = !hasBegun && nowMs - idleSinceMs >= OVERDUE_MS;
       String text = isOverdue ? "waiting for resharding to begin" : text(moves);
-      if (!text.isEmpty() && !text.equals(told) && nowMs - lastReportMs >= REPORT_INTERVAL_MS) {
+      if (!isRefused
+          && !text.isEmpty()
+          && !text.equals(told)
+          && nowMs - lastReportMs >= REPORT_INTERVAL_MS) {
         progress.accept(text);
         told = text;
         lastReportMs = nowMs;

@@ -12,8 +12,13 @@ import java.util.Map;
  *
  * @param masters the master of each shard
  * @param allowsRules whether the cluster's feature level includes placement rules
+ * @param acceptsForeignKeys whether a shard's own port accepts the keys of other shards
  */
-public record ShardLayout(List<Address> masters, KeyPlacement placement, boolean allowsRules) {
+public record ShardLayout(
+    List<Address> masters,
+    KeyPlacement placement,
+    boolean allowsRules,
+    boolean acceptsForeignKeys) {
   static ShardLayout of(Map<String, Reply> topology) {
     List<Address> masters =
         topology.get("shards").items().stream()
@@ -22,13 +27,15 @@ public record ShardLayout(List<Address> masters, KeyPlacement placement, boolean
             .toList();
     Reply rules = topology.get("placement-rules");
     if (rules == null) {
-      return new ShardLayout(masters, KeyPlacement.DEFAULT, false);
+      return new ShardLayout(masters, KeyPlacement.DEFAULT, false, false);
     }
-    int level = Integer.parseInt(topology.get("upgrade").fields().get("feature-level").text());
+    Map<String, Reply> upgrade = topology.get("upgrade").fields();
+    int level = Integer.parseInt(upgrade.get("feature-level").text());
     return new ShardLayout(
         masters,
         KeyPlacement.of(rules.items().stream().map(Reply::text).toList()),
-        level >= FeatureLevel.RELEASE_0_8.number());
+        level >= FeatureLevel.RELEASE_0_8.number(),
+        upgrade.getOrDefault("accepts-foreign-keys", new Reply.Nil()).text().equals("1"));
   }
 
   public int shards() {

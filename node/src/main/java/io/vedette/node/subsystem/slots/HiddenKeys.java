@@ -178,7 +178,7 @@ final class HiddenKeys {
       Fate leftOver = moving.hidden().isEmpty() ? Fate.STALE : Fate.LEFT;
       return new MigratingKeys(placement, hidden, arrives ? Fate.ARRIVING : leftOver);
     }
-    if (mayHaveMisplacedKeys) {
+    if (mayHaveMisplacedKeys || moving.isCheckDue()) {
       return new MigratingKeys(placement, otherSlots(), Fate.MISPLACED);
     }
     return moving.leaving().isEmpty()
@@ -200,7 +200,7 @@ final class HiddenKeys {
         copy.keyspace().migration().set(present());
       }
     }
-    if (!moving.hidden().isEmpty() || !moving.leaving().isEmpty()) {
+    if (!moving.hidden().isEmpty() || !moving.leaving().isEmpty() || moving.isCheckDue()) {
       count();
     }
     if (deletion != null) {
@@ -214,6 +214,7 @@ final class HiddenKeys {
         && deletion == null
         && !mayHaveStaleKeys
         && !mayHaveMisplacedKeys
+        && !moving.isCheckDue()
         && moving.hidden().isEmpty()
         && moving.leaving().isEmpty();
   }
@@ -223,7 +224,7 @@ final class HiddenKeys {
     if (keys > 0 && mayHaveMisplacedKeys) {
       LOG.warn(
           "{} holds {} keys in slots that other shards own. Only direct clients of this shard can"
-              + " read them, and only until the first slot migration",
+              + " read them, and they prevent a reshard",
           shard,
           keys);
     } else if (keys > 0 && !hasLoggedStaleKeys) {

@@ -20,12 +20,18 @@ public final class SlotMigrationState {
   private SlotSet hidden = SlotSet.NONE;
   private SlotSet leaving = SlotSet.NONE;
 
+  /** The first migration of the reshard for which this copy has found no misplaced key. */
+  private TopologyVersion checkedMove;
+
+  private boolean isCheckDue;
+
   SlotMigrationState(String shard) {
     this.shard = shard;
   }
 
   void onTopology(Topology topology) {
     this.topology = topology;
+    isCheckDue = topology.shardsToCheck().stream().anyMatch(it -> it.name().equals(shard));
     hidden = SlotSet.NONE;
     leaving = SlotSet.NONE;
     for (SlotMove move : topology.moves()) {
@@ -62,7 +68,24 @@ public final class SlotMigrationState {
 
   /** Whether commands on other shards' keys are refused. */
   boolean isGuarded() {
-    return topology.shards().size() > 1 && !topology.acceptsForeignKeys() || !hidden.isEmpty();
+    return topology.shards().size() > 1 && !topology.acceptsForeignKeys()
+        || !hidden.isEmpty()
+        || hasPassedCheck()
+        || shard().filter(it -> it.slots().isEmpty()).isPresent();
+  }
+
+  /** Whether the sentinels wait for this shard's count of misplaced keys. */
+  boolean isCheckDue() {
+    return isCheckDue;
+  }
+
+  /** Whether this copy has found no misplaced key for the current reshard. */
+  boolean hasPassedCheck() {
+    return topology.moves().stream().anyMatch(move -> move.since().equals(checkedMove));
+  }
+
+  void markCheckPassed() {
+    checkedMove = topology.moves().getFirst().since();
   }
 
   /** Returns the migration that is copying slots to this shard, if any. */

@@ -79,6 +79,13 @@ final class SlotOwnership implements SlotGuard {
     }
   }
 
+  /** Refuses foreign keys until the reshard ends, also those of clients that are blocked now. */
+  void onCheckPassed() {
+    moving.markCheckPassed();
+    isOn = true;
+    slotsLeft.accept(this);
+  }
+
   @Override
   public boolean isOn() {
     return isOn;

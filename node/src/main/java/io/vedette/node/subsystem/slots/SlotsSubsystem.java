@@ -67,6 +67,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   private final SlotOwnership own;
   private final HiddenKeys hidden;
+  private final MisplacedKeyCheck keyCheck;
   private final MaxMemoryEnforcer memory;
   private final SlotWeightSampler weightSampler;
   private final ImportDurability durability;
@@ -108,6 +109,12 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
         new SlotOwnership(
             copy, membership.node().database(), migrationState, pubSub, commandPath::onSlotsLeft);
     this.hidden = new HiddenKeys(copy, migrationState, replication, commandPath::isScriptPaused);
+    this.keyCheck =
+        new MisplacedKeyCheck(
+            copy.keyspace(),
+            migrationState,
+            own,
+            () -> !replication.isReplica() && !commandPath.isScriptPaused());
     this.memory = memory;
     this.weightSampler = new SlotWeightSampler(copy, recorder, memory);
     this.durability = new ImportDurability(copy, migrationState, replication);
@@ -187,6 +194,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   @Override
   public void tick() {
     hidden.tick();
+    keyCheck.tick();
     weightSampler.tick();
     detectDataReplacement();
     if (arriving != null) {
@@ -379,6 +387,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
       boolean isSafe = isReplicaLagLow() && durability.isReadyForHandover();
       all.add(arriving.progress(isSafe, durability.problemReason()));
     }
+    keyCheck.progress().ifPresent(all::add);
     durability.progressAfterHandover().ifPresent(all::add);
     return all;
   }

@@ -113,7 +113,7 @@ final class MigratingKeysRig {
 
   /** The operator adopts {@code redirect-foreign-keys}. */
   void adoptRedirects() {
-    SentinelGroup group = topology.sentinels().withSetting(SentinelGroup.REDIRECT_FOREIGN_KEYS, 1);
+    SentinelGroup group = topology.sentinels().withRedirects();
     holds(topology.withSentinels(group).at(new TopologyVersion(++epoch, 1)));
   }
 

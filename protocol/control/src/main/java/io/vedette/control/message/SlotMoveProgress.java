@@ -6,7 +6,8 @@ import io.vedette.protocol.topology.TopologyVersion;
  * A master's progress in one incoming or outgoing slot migration.
  *
  * @param move identifies the migration; see {@link io.vedette.protocol.topology.SlotMove#since}
- * @param keys the number of keys copied so far, or still to be deleted
+ * @param keys the number of keys copied so far, or still to be deleted. For a planned migration, it
+ *     is the number of misplaced keys
  * @param expectedKeys the total number of keys to copy, as far as known
  * @param reachedOffset the offset in the other master's stream up to which everything has been
  *     received; -1 if there is none yet

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.cluster.Directories;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.ExternalProgram;
@@ -14,6 +15,7 @@ import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
+import io.vedette.cluster.view.UpgradeClient;
 import io.vedette.testkit.Checkout;
 import io.vedette.tests.process.Servers;
 import io.vedette.tests.process.TestDirectory;
@@ -141,6 +143,30 @@ class EarlierFilesIT {
                     && message.startsWith("MOVED"));
   }
 
+  /** The second attempt meets a key that was misplaced while the redirects were adopted. */
+  private static void assertOnlyADatabaseWithoutMisplacedKeysIsResharded(Path dir)
+      throws IOException {
+    ClusterInventory inventory = awaitUpgrade(dir);
+    Address first = ClusterView.look(inventory).shards().getFirst().master().address();
+    assertThat(Servers.call(first, "SET", "{a}misplaced", "kept").text()).isEqualTo("OK");
+    assertReshardIsRefused(dir);
+    UpgradeClient upgrade = new UpgradeClient(inventory, Timeout.atMost(WAIT_TIMEOUT), _ -> {});
+    assertThat(upgrade.view().acceptsForeignKeys()).isTrue();
+
+    upgrade.redirectForeignKeys();
+    assertReshardIsRefused(dir);
+    assertThat(Servers.call(first, "GETDEL", "{a}misplaced").text()).isEqualTo("kept");
+    vedette(dir, "reshard", "--shards", "2");
+  }
+
+  private static void assertReshardIsRefused(Path dir) {
+    ExternalProgram.Output refused =
+        Launcher.ofCheckout()
+            .run(WAIT_TIMEOUT, List.of("reshard", "--shards", "2", "--dir", dir.toString()));
+    assertThat(refused.status()).as(refused.text()).isOne();
+    assertThat(refused.text()).contains("no slots were moved", "{a}misplaced");
+  }
+
   private static void assertDefaultsAreApplied(Path dir, Address proxy) throws IOException {
     ClusterInventory inventory = awaitUpgrade(dir);
     assertThat(vedette(dir, "upgrade", "defaults", "--yes"))
@@ -161,6 +187,8 @@ class EarlierFilesIT {
         (dir, proxy) -> {
           if (commit.equals("b5e60f3a3")) {
             assertRedirectsAreAdoptedWithoutMisplacedKeys(dir);
+          } else if (commit.equals("3c886bd94")) {
+            assertOnlyADatabaseWithoutMisplacedKeysIsResharded(dir);
           }
           assertThat(Servers.call(proxy, "DBSIZE")).isEqualTo(new Reply.Number(506));
           assertThat(Servers.call(proxy, "MGET", "a", "b", "{a}n", "{b}n", "late").items())

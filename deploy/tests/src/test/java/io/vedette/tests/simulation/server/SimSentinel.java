@@ -103,6 +103,14 @@ public final class SimSentinel extends SimStatefulProcess {
     tick();
   }
 
+  /** Stores a committed topology while the process is stopped, as an earlier release would. */
+  void storeCommitted(Topology topology) {
+    ledger =
+        ledger
+            .apply(new LedgerEvent.TopologyAccepted(topology))
+            .apply(new LedgerEvent.TopologyCommitted(topology));
+  }
+
   /** Sets the directive {@code quorum} for the next start. */
   public void setQuorum(int sentinels) {
     quorum = sentinels;
