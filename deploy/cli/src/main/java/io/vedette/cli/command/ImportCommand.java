@@ -75,6 +75,14 @@ final class ImportCommand implements Callable<Integer> {
   private Finish finish = new Finish();
 
   @Option(
+      names = "--check",
+      description =
+          "Copy nothing. Only name the source's modules, commands and settings that the target"
+              + " lacks. Exits with status 1 if the import would not start, or if the source has"
+              + " executed such commands.")
+  private boolean checksOnly;
+
+  @Option(
       names = "--replace",
       description =
           "Allow a target that is not empty. Imported keys overwrite keys with the same name.")
@@ -96,7 +104,7 @@ final class ImportCommand implements Callable<Integer> {
   @Option(
       names = "--skip-modules",
       description =
-          "Skip module data (JSON, time series, ...) and report the number of skipped keys.")
+          "Skip module data (search indexes, JSON, time series, ...) and report what is skipped.")
   private boolean skipsModules;
 
   @Option(
@@ -141,6 +149,7 @@ final class ImportCommand implements Callable<Integer> {
     ImportOptions options =
         new ImportOptions(
             end,
+            checksOnly,
             scans,
             skipsModules,
             replaces,

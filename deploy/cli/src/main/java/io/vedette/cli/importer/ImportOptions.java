@@ -7,6 +7,7 @@ import java.util.Optional;
 /**
  * The operator's choices for an import.
  *
+ * @param checksOnly whether to stop after the checks, without copying anything
  * @param scans whether to copy key by key even if the source allows replication
  * @param skipsModules whether to skip module data instead of failing
  * @param replaces whether the target may have keys of its own
@@ -16,6 +17,7 @@ import java.util.Optional;
  */
 public record ImportOptions(
     End end,
+    boolean checksOnly,
     boolean scans,
     boolean skipsModules,
     boolean replaces,

@@ -1,5 +1,6 @@
 package io.vedette.cli.importer;
 
+import io.vedette.cli.client.CommandChannel;
 import io.vedette.cli.importer.ImportOptions.End;
 import io.vedette.cli.importer.connection.ImportEndpoint;
 import io.vedette.cli.importer.connection.ReconnectingClient;
@@ -8,6 +9,7 @@ import io.vedette.cli.importer.destination.TargetLimits;
 import io.vedette.cli.importer.replication.MasterFeed;
 import io.vedette.cli.importer.source.Cutover;
 import io.vedette.cli.importer.source.ImportSource;
+import io.vedette.cli.importer.source.SourceMaster;
 import io.vedette.cli.importer.source.SourceUrl;
 import io.vedette.cli.importer.value.ModuleData;
 import io.vedette.client.Address;
@@ -33,6 +35,7 @@ public final class Importer {
   private final End end;
   private final ImportVerification verification;
   private final SettingsImport settings;
+  private final CompatibilityCheck compatibility;
   private final Cutover cutover;
 
   private Importer(
@@ -43,6 +46,12 @@ public final class Importer {
     this.end = context.options().end();
     this.verification = new ImportVerification(context);
     this.settings = new SettingsImport(context);
+    this.compatibility =
+        new CompatibilityCheck(
+            context.source().masters().stream().<CommandChannel>map(SourceMaster::client).toList(),
+            context.target(),
+            context.modules(),
+            context.log());
     this.cutover =
         new Cutover(
             servers(cutoverClients), servers(replicaClients), Timeout::nowMs, context.log());
@@ -55,7 +64,8 @@ public final class Importer {
   }
 
   /**
-   * Runs an import, and returns whether the source and the target match at its end.
+   * Runs an import, and returns whether the source and the target match at its end. With {@link
+   * ImportOptions#checksOnly}, it returns whether the checks have passed.
    *
    * @param log receives messages for the operator, from any thread
    */
@@ -99,11 +109,25 @@ public final class Importer {
   }
 
   private boolean run() {
+    CompatibilityCheck.Result findings = compatibility.run(context.source().databases());
+    if (context.options().checksOnly()) {
+      findings.moduleData().forEach(what -> context.report("the target cannot hold %s", what));
+    } else {
+      findings.requireNoModuleData();
+    }
     ImportChecks.run(context);
     if (end == End.SWITCHED) {
       cutover.checkPermissions();
     }
     settings.runBeforeData();
+    if (context.options().checksOnly()) {
+      findings.requireNoModuleData();
+      context.report(
+          findings.usesMissingCommands()
+              ? "nothing was copied; check whether your applications need the commands that the target lacks"
+              : "nothing was copied; the import can start");
+      return !findings.usesMissingCommands();
+    }
     ImportProgress progress = context.progress();
     context.report(
         "importing %,d keys from %s to %s",
@@ -126,6 +150,7 @@ public final class Importer {
     if (context.progress().skipped() > 0) {
       context.report("skipped %,d keys with module data", context.progress().skipped());
     }
+    context.modules().skipped().values().forEach(what -> context.report("skipped %s", what));
   }
 
   private boolean replicateOrScan() {
@@ -207,6 +232,7 @@ public final class Importer {
   }
 
   private boolean cutOver(Runnable catchUp, Runnable drain) {
+    compatibility.requireNoNewModuleCalls();
     // The hook does nothing once the cutover has ended, so it can stay registered.
     Runtime.getRuntime()
         .addShutdownHook(Thread.ofPlatform().name("undo-cutover").unstarted(cutover::abort));

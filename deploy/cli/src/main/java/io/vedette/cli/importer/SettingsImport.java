@@ -33,6 +33,13 @@ final class SettingsImport {
    */
   void runBeforeData() {
     run(false);
+    if (isRedisCluster(context.source().masters().getFirst().client())
+        && !isRedisCluster(context.target())
+        && context.target().call("CONFIG", "GET", "cluster-clients").items().stream()
+            .noneMatch(value -> value.is("yes"))) {
+      context.report(
+          "warning: the source is a Redis Cluster, and its clients need 'cluster-clients yes' on the target's nodes");
+    }
     List<Reply> policy = context.target().call("CONFIG", "GET", "maxmemory-policy").items();
     if (policy.size() == 2 && !policy.getLast().text().equals("noeviction")) {
       context.report(
@@ -57,12 +64,22 @@ final class SettingsImport {
     }
   }
 
+  private static boolean isRedisCluster(ReconnectingClient server) {
+    return "1".equals(server.call("INFO", "cluster").infoFields().get("cluster_enabled"));
+  }
+
   private void run(boolean hasData) {
     List<Server> masters = context.source().masters().stream().map(m -> read(m.client())).toList();
     Server target = read(context.target());
     List<String> failures = new ArrayList<>();
     for (Finding finding : SettingsComparison.compareUsers(masters, target, reservedUsers())) {
-      handle(finding, true, failures);
+      if (context.options().checksOnly()
+          && context.options().copiesSettings()
+          && finding instanceof Copyable) {
+        reportOnce(finding, "%s; it is copied before the data");
+      } else {
+        handle(finding, true, failures);
+      }
     }
     for (Finding finding : SettingsComparison.compareSettings(masters, target)) {
       handle(finding, hasData, failures);

@@ -169,6 +169,12 @@ public final class SnapshotImport implements RdbPayloadVisitor {
 
   @Override
   public void moduleAux(String module) {
-    // Auxiliary data holds only the module's settings; its data is stored in keys.
+    // Redis 8 can write this even if no module is in use, so it is no reason to stop.
+    if (reportedOmissions.add(module)) {
+      log.accept(
+          "warning: skipped what module '"
+              + module
+              + "' stores outside keys: its settings, and any search indexes");
+    }
   }
 }

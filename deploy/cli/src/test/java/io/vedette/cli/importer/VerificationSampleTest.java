@@ -33,7 +33,7 @@ class VerificationSampleTest {
     Map<String, Reply> module =
         Map.of(
             "DUMP",
-            new Reply.Text("\7"),
+            new Reply.Text("\7-moduleid"),
             "TYPE",
             new Reply.Text("json"),
             "PTTL",

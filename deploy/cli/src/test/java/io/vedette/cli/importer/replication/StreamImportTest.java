@@ -188,8 +188,12 @@ class StreamImportTest {
   @Test
   void moduleWritesAreSkippedOnlyOnRequest() throws Exception {
     ModuleData skipped = new ModuleData(true, REFUSED.commands());
-    assertThat(copied(skipped, "MULTI", "VADD v 1", "EXEC", "RENAME v w", "RESTORE u 0 \7"))
+    String restore = "RESTORE u 0 \7-moduleid";
+    assertThat(copied(skipped, "MULTI", "VADD v 1", "EXEC", "RENAME v w", restore))
         .containsExactly("DEL w", "COPY v w", "DEL v", "DEL u");
+    assertThat(skipped.skipped().values())
+        .anyMatch(line -> line.endsWith("such as key 'u'"))
+        .contains("the writes of the module command vadd");
     assertThatThrownBy(() -> copied(REFUSED, "VADD v 1")).hasMessageContaining("--skip-modules");
   }
 

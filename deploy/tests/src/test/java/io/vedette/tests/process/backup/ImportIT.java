@@ -22,10 +22,14 @@ import org.junit.jupiter.api.Test;
 
 /** Tests an online import from Redis, including the cutover of its writers. */
 class ImportIT {
-  private static String importFrom(String url, Address to, String... options) {
+  private static ExternalProgram.Output attempt(String url, Address to, String... options) {
     List<String> words = new ArrayList<>(List.of("import", "--from", url, "--to", to.toString()));
     words.addAll(List.of(options));
-    ExternalProgram.Output output = Launcher.ofCheckout().run(WAIT_TIMEOUT, words);
+    return Launcher.ofCheckout().run(WAIT_TIMEOUT, words);
+  }
+
+  private static String importFrom(String url, Address to, String... options) {
+    ExternalProgram.Output output = attempt(url, to, options);
     assertThat(output.status()).as(output.text()).isZero();
     return output.text();
   }
@@ -66,6 +70,34 @@ class ImportIT {
                       "--copy-settings"));
       assertThat(output.text()).contains("the target rejected maxmemory-policy");
       assertThat(Servers.call(target.address(), "EXISTS", "k")).isEqualTo(new Reply.Number(0));
+    }
+  }
+
+  /** Redis 8 always loads the module of vector sets. */
+  @Test
+  void moduleDataStopsTheImportBeforeItCopiesAnything() throws Exception {
+    try (RealRedis source =
+            RealRedis.startReference("import-modules", "--repl-diskless-sync-delay", "0");
+        TestServer target = TestServer.start("import-modules-target");
+        RespClient there = source.connect();
+        RespClient here = target.connect()) {
+      String url = "redis://" + source.address();
+      there.require("SET", "k", "v");
+      there.require("ACL", "SETUSER", "shop", "on");
+      assertThat(importFrom(url, target.address(), "--check", "--switch", "--copy-settings"))
+          .contains("modules of the source: vectorset", "the user 'shop'", "the import can start");
+
+      there.require("VADD", "points", "VALUES", "2", "1", "1", "p");
+      ExternalProgram.Output refused =
+          attempt(url, target.address(), "--switch", "--copy-settings");
+      assertThat(refused.status()).as(refused.text()).isOne();
+      assertThat(refused.text()).contains("VADD", "key 'points'", "--skip-modules");
+      assertThat(here.call("DBSIZE")).isEqualTo(new Reply.Number(0));
+      assertThat(here.call("ACL", "USERS").items()).hasSize(1);
+
+      assertThat(importFrom(url, target.address(), "--switch", "--skip-modules"))
+          .contains(
+              "skipped the values of module 'vectorset', such as key 'points'", "cutover complete");
     }
   }
 
