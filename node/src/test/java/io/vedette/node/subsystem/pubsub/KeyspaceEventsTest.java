@@ -25,13 +25,20 @@ class KeyspaceEventsTest {
   @CsvSource({
     "'', ''",
     "KEA, AKE",
-    "g$lshzxetdKE, AKE",
+    "g$lshzxetdKE, g$lshzxetdKE",
+    "g$lshzxetdaKE, AKE",
     "AnKEm, AKEm",
     "gnK, gnK",
     "xE$, $xE",
   })
   void printsEventFlagsInRedisOrder(String given, String shown) {
     assertThat(EventSelection.parse(given).letters()).isEqualTo(shown);
+  }
+
+  @Test
+  void anEarlierReleaseAcceptsAllEventsButNotArrayEventsAlone() {
+    assertThat(EventSelection.parse("KEA").isNewerThanRedis7()).isFalse();
+    assertThat(EventSelection.parse("KEa").isNewerThanRedis7()).isTrue();
   }
 
   @Test

@@ -20,11 +20,10 @@ public enum EventClass {
   /** Events of module types. Vedette emits none, but the {@code A} flag includes this class. */
   MODULE('d'),
 
-  /**
-   * Events of arrays, a type that Vedette lacks. This class and the following ones are not part of
-   * the {@code A} flag.
-   */
+  /** Events of arrays, a type that Vedette lacks. */
   ARRAY('a'),
+
+  /** A key was created. This class and the following ones are not part of the {@code A} flag. */
   NEW('n'),
   /** A command replaced a key's whole value. */
   OVERWRITTEN('o'),

@@ -12,7 +12,7 @@ public record EventSelection(int classes, String channels) {
   /** Redis's default, which disables all notifications. */
   public static final EventSelection NOTHING = new EventSelection(0, "");
 
-  private static final int ALL = EventClass.ARRAY.bit() - 1;
+  private static final int ALL = EventClass.NEW.bit() - 1;
 
   /** Parses the flag letters; returns null if one is unknown. */
   public static EventSelection parse(String letters) {
@@ -43,8 +43,8 @@ public record EventSelection(int classes, String channels) {
   }
 
   /**
-   * Returns the flag letters as Redis formats them, which omits {@code a}, {@code n}, {@code o} and
-   * {@code c} if there is {@code A}.
+   * Returns the flag letters as Redis formats them, which omits {@code n}, {@code o} and {@code c}
+   * if there is {@code A}.
    */
   public String letters() {
     StringBuilder letters = new StringBuilder();
@@ -72,11 +72,8 @@ public record EventSelection(int classes, String channels) {
   /** Whether it has a letter that Redis 7, and Vedette before 0.10, refuse. */
   public boolean isNewerThanRedis7() {
     return hasSubkeys()
-        || (classes
-                & (EventClass.ARRAY.bit()
-                    | EventClass.OVERWRITTEN.bit()
-                    | EventClass.TYPE_CHANGED.bit()))
-            != 0;
+        || (classes & ALL) != ALL && (classes & EventClass.ARRAY.bit()) != 0
+        || (classes & (EventClass.OVERWRITTEN.bit() | EventClass.TYPE_CHANGED.bit())) != 0;
   }
 
   /** Whether notifications for new keys or key misses are enabled. */
