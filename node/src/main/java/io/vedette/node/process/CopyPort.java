@@ -2,9 +2,9 @@ package io.vedette.node.process;
 
 import io.vedette.node.engine.socket.ShardPort;
 import io.vedette.transport.BindAddress;
+import io.vedette.transport.PortProbe;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.Future;
 
@@ -27,14 +27,8 @@ final class CopyPort implements HostedCopy.Port {
    * is created.
    */
   void check() throws IOException {
-    BindAddress.openAll(addresses(), this::probe);
-  }
-
-  private void probe(String address) throws IOException {
-    try (ServerSocket probe = new ServerSocket()) {
-      probe.setReuseAddress(true);
-      probe.bind(new InetSocketAddress(address, number));
-    }
+    BindAddress.openAll(
+        addresses(), address -> PortProbe.requireFree(InetAddress.getByName(address), number));
   }
 
   /** Starts to bind the port for the first time. {@link #awaitOpen} waits for the result. */

@@ -1,10 +1,9 @@
 package io.vedette.cluster.process;
 
 import io.vedette.cluster.ClusterException;
+import io.vedette.transport.PortProbe;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -139,10 +138,8 @@ public final class FreePorts {
   }
 
   private static boolean isSilent(int port) {
-    // The probe does not listen, so it cannot make another process fail to bind the port.
-    try (Socket probe = new Socket()) {
-      probe.setReuseAddress(true);
-      probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    try {
+      PortProbe.requireFree(InetAddress.getLoopbackAddress(), port);
       return true;
     } catch (IOException e) {
       return false;
