@@ -235,7 +235,7 @@ public final class VedetteMember {
   private void requireRunning() {
     if (!isRunning()) {
       throw ClusterException.format(
-          "%s is not running; call its restart() first. Last lines of its log:\n%s",
+          "%s is not running; restart it first. Last lines of its log:\n%s",
           name(), Launcher.tailOf(layout.logFile(cluster.directory())));
     }
   }

@@ -83,10 +83,6 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
     last = !HttpUtil.isKeepAlive(request);
     boolean isHead = request.method().equals(HttpMethod.HEAD);
     answer(context, request)
-        .completeOnTimeout(
-            WebResponse.text(503, "request timed out after " + ANSWER_MS + " ms"),
-            ANSWER_MS,
-            TimeUnit.MILLISECONDS)
         .exceptionally(
             failure -> {
               LOG.warn("HTTP request for {} failed", request.uri(), failure);
@@ -121,8 +117,7 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
       // The port opens before the process has registered its routes.
       return done(503, "starting");
     }
-    if ((subject == null || subject.audience() == WebRoutes.Audience.READERS)
-        && !visitor.isReader()) {
+    if ((subject == null || subject.audience() != WebRoutes.Audience.ALL) && !visitor.isReader()) {
       return CompletableFuture.completedFuture(
           WebResponse.unauthorized(
               "authentication required: log in as a user that has a password, or set"
@@ -135,6 +130,8 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
     if (refusal != null) {
       return CompletableFuture.completedFuture(refusal);
     }
+    // The route's timeout replaces that of the step.
+    limit.cancel(false);
     return clients
         .routes()
         .ask(
@@ -144,7 +141,11 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
                 ByteBufUtil.getBytes(request.content()),
                 visitor.isReader(),
                 visitor.user()))
-        .toCompletableFuture();
+        .toCompletableFuture()
+        .completeOnTimeout(
+            WebResponse.text(503, "request timed out after " + subject.answerMs() + " ms"),
+            subject.answerMs(),
+            TimeUnit.MILLISECONDS);
   }
 
   private static WebResponse refusal(WebRoutes.Subject subject, FullHttpRequest request) {
@@ -153,6 +154,10 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
     if (subject.post() ? !method.equals(HttpMethod.POST) : !reads) {
       String allowed = subject.post() ? "POST" : "GET, HEAD";
       return WebResponse.text(405, "method not allowed; use " + allowed).with("Allow", allowed);
+    }
+    if (subject.audience() == WebRoutes.Audience.TOOLS
+        && request.headers().contains(HttpHeaderNames.ORIGIN)) {
+      return WebResponse.text(403, "requests of web pages are not allowed");
     }
     return subject.post() && WebAuthenticator.isForeign(request.headers())
         ? WebResponse.text(403, "cross-origin requests are not allowed")

@@ -65,6 +65,17 @@ public final class WebPort implements AutoCloseable {
     return Optional.of(port);
   }
 
+  /**
+   * Opens a port without TLS, for a tool that has no configuration file.
+   *
+   * @param isOpen whether other machines need no login, as with {@code http-open yes}
+   */
+  public static WebPort openPlain(
+      List<String> bind, int number, boolean isOpen, WebUsers users, WebRoutes routes)
+      throws IOException {
+    return open(bind, number, Tls.Entry.PLAIN, new WebAuthenticator(isOpen, users), routes, false);
+  }
+
   static WebPort open(
       List<String> bind,
       int number,

@@ -4,6 +4,7 @@ import io.vedette.bench.Bench;
 import io.vedette.cluster.ClusterException;
 import io.vedette.drill.MasterDrillCommand;
 import io.vedette.embedded.DemoCommand;
+import io.vedette.embedded.FaultCommand;
 import io.vedette.runtime.config.Usage;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -21,6 +22,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       LocalClusterCommands.Status.class,
       LocalClusterCommands.Down.class,
       DemoCommand.class,
+      FaultCommand.class,
       CliCommand.class,
       LogsCommand.class,
       EventsCommand.class,
