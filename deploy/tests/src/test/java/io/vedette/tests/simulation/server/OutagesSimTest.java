@@ -11,12 +11,15 @@ import io.vedette.protocol.health.Severity;
 import io.vedette.sentinel.history.HistoryEntry;
 import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.QuietServerLogs;
+import io.vedette.tests.simulation.workload.SimClients;
 import io.vedette.tests.simulation.workload.SimRespConnection;
+import io.vedette.tests.simulation.workload.SimWorkload;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -177,6 +180,46 @@ class OutagesSimTest {
     scheduler.runFor(5_000);
 
     assertThat(outages()).singleElement().matches(it -> it.summary().contains("NOREPLICAS"));
+  }
+
+  @Test
+  void aClientIsUnservedOnlyWhileItGetsTheClustersErrors() {
+    SimClients refused = runClient("SET a 1", 0);
+    SimClients renaming = runClient("RENAME b {b}2", 0);
+    SimClients idle = runClient("SET a 1", 20_000);
+    assertThat(cluster.shardOf("a").master()).isNotEqualTo(cluster.shardOf("b").master());
+    cluster.node(cluster.shardOf("a").master()).configure("min-replicas-to-write", "5");
+    scheduler.runFor(6_000);
+
+    assertThat(List.of(refused, renaming, idle))
+        .extracting(
+            it ->
+                it.hasFailedSince(
+                    cluster.proxies().getFirst().address(), scheduler.nowMs() - 5_000))
+        .containsExactly(true, false, false);
+  }
+
+  /** Runs a client that leaves its connection idle for some time after each command. */
+  private SimClients runClient(String line, long idleMs) {
+    SimClients clients = new SimClients(network);
+    clients.start();
+    SimWorkload workload =
+        new SimWorkload() {
+          @Override
+          public List<String> keys() {
+            return List.of();
+          }
+
+          @Override
+          public void start(SimRespConnection connection, Runnable done) {
+            connection.send(List.of(command(line)), _ -> clients.schedule(idleMs * 1000, done));
+          }
+
+          @Override
+          public void check(Map<String, List<String>> lists, boolean isLossless) {}
+        };
+    clients.run(List.of(cluster.proxies().getFirst().address()), List.of(workload), 1);
+    return clients;
   }
 
   private void repeat(SimProxy proxy, String line, long pauseMs) {

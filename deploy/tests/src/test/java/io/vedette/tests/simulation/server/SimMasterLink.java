@@ -117,7 +117,10 @@ final class SimMasterLink
         .execute(
             () -> {
               core.on(message);
-              if (message instanceof MasterLink.Acknowledge && hasStreamed) {
+              // A persistence report is an argument of an acknowledgment.
+              if (hasStreamed
+                  && (message instanceof MasterLink.Acknowledge
+                      || message instanceof MasterLink.Report)) {
                 reportStep(ProtocolEvent.Kind.REPLICA_ACK);
               }
             });

@@ -40,11 +40,13 @@ public final class SimClients extends SimProcess {
     return scheduler.runUntil(() -> running == 0, timeoutMs);
   }
 
-  /** Whether a client of the proxy has got only errors, or no reply, since this time. */
+  /**
+   * Whether a client of the proxy has got only the cluster's errors, or no reply, since this time.
+   */
   public boolean hasFailedSince(Endpoint proxy, long sinceMs) {
     return connections.entrySet().stream()
-        .filter(it -> it.getValue().equals(proxy) && !it.getKey().isLost())
-        .anyMatch(it -> it.getKey().servedMs() < sinceMs);
+        .filter(it -> it.getValue().equals(proxy))
+        .anyMatch(it -> it.getKey().hasFailedSince(sinceMs));
   }
 
   private void next(Endpoint proxy, SimRespConnection previous, List<SimWorkload> workloads) {

@@ -20,10 +20,15 @@ public enum SimOutcome {
       Set.of("TRYAGAIN", "MASTERDOWN", "NOREPLICAS", "EXECABORT", "LOADING", NOT_SENT);
   private static final Set<String> UNCERTAIN = Set.of("UNKNOWN", "UNBLOCKED");
 
+  /** Whether a healthy cluster gives this reply. The workloads also rename missing keys. */
+  static boolean isServed(Reply reply) {
+    return !(reply instanceof Reply.Failure(String message)) || message.equals("ERR no such key");
+  }
+
   /** Classifies a reply. Returns empty for an error that no client should ever get. */
   static Optional<SimOutcome> of(Reply reply) {
     if (reply instanceof Reply.Failure error) {
-      if (REJECTIONS.contains(error.code()) || error.message().equals("ERR no such key")) {
+      if (REJECTIONS.contains(error.code()) || isServed(error)) {
         return Optional.of(REJECTED);
       }
       return UNCERTAIN.contains(error.code()) ? Optional.of(UNKNOWN) : Optional.empty();

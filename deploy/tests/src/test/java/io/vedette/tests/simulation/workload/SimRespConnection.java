@@ -21,6 +21,9 @@ public final class SimRespConnection implements SimSocket.Handler {
   /** The error for the open requests of a lost connection. */
   static final String LOST = "UNKNOWN connection lost";
 
+  /** Longer than a client's pause between two operations. */
+  private static final long MIN_IDLE_MS = 250;
+
   private record Request(int commands, List<Reply> replies, Consumer<List<Reply>> callback) {}
 
   private final SimProcess client;
@@ -30,11 +33,16 @@ public final class SimRespConnection implements SimSocket.Handler {
   private boolean isLost;
   private boolean isReset;
   private long receivedBytes;
-  private long servedMs;
+
+  /** When a request was last served, or when the client began to use the connection again. */
+  private long waitingSinceMs;
+
+  private long answeredMs;
 
   public SimRespConnection(SimProcess client, Endpoint server) {
     this.client = client;
-    this.servedMs = client.scheduler().nowMs();
+    this.waitingSinceMs = client.scheduler().nowMs();
+    this.answeredMs = waitingSinceMs;
     this.socket = client.network().connect(client, server, this);
   }
 
@@ -56,9 +64,13 @@ public final class SimRespConnection implements SimSocket.Handler {
     return array.items().stream().map(Reply::text).toList();
   }
 
-  /** When a request last ended without an error, or else when the connection was opened. */
-  long servedMs() {
-    return servedMs;
+  /** Whether the client has been sending requests since this time, and none was served. */
+  boolean hasFailedSince(long sinceMs) {
+    return !isLost && !isIdle() && waitingSinceMs < sinceMs;
+  }
+
+  private boolean isIdle() {
+    return requests.isEmpty() && client.scheduler().nowMs() - answeredMs >= MIN_IDLE_MS;
   }
 
   public boolean isLost() {
@@ -77,6 +89,9 @@ public final class SimRespConnection implements SimSocket.Handler {
 
   /** Sends commands as one pipeline and passes all their replies to the callback. */
   public void send(List<List<String>> commands, Consumer<List<Reply>> callback) {
+    if (isIdle()) {
+      waitingSinceMs = client.scheduler().nowMs();
+    }
     requests.add(new Request(commands.size(), new ArrayList<>(), callback));
     if (isLost) {
       client.execute(() -> failAll(SimOutcome.NOT_SENT));
@@ -144,8 +159,9 @@ public final class SimRespConnection implements SimSocket.Handler {
     request.replies.add(reply);
     if (request.replies.size() == request.commands) {
       requests.remove();
-      if (request.replies.stream().noneMatch(it -> it instanceof Reply.Failure)) {
-        servedMs = client.scheduler().nowMs();
+      answeredMs = client.scheduler().nowMs();
+      if (request.replies.stream().allMatch(SimOutcome::isServed)) {
+        waitingSinceMs = answeredMs;
       }
       request.callback.accept(request.replies);
     }
