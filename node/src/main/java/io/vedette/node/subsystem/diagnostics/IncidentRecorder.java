@@ -121,9 +121,13 @@ final class IncidentRecorder {
     }
   }
 
-  /** Ignores a transaction's trial run, replayed writes, and the cleanup of a removed shard. */
+  /**
+   * Reports a client's flush. Ignores the copy's own flushes, such as the cleanup of a removed
+   * shard, a transaction's trial run, replayed writes, and a shard without slots.
+   */
   void onFlushed(Execution x) {
-    if (x.keyspace() != copy.keyspace()
+    if (copy.server().running() == null
+        || x.keyspace() != copy.keyspace()
         || copy.state().isReplica()
         || copy.state().isLoading()
         || IntStream.range(0, Slots.COUNT).noneMatch(copy.state()::owns)) {

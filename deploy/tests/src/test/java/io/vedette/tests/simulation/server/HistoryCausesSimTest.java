@@ -140,6 +140,56 @@ class HistoryCausesSimTest {
         .isEqualTo("writes may be lost under confirm-writes " + policy);
   }
 
+  @Test
+  void onlyAClientsFlushIsAnIncident() {
+    start("in-sync");
+    reshardTo(2);
+    SimRespConnection client =
+        new SimRespConnection(clientHost, cluster.proxies().getFirst().address());
+    client.call(
+        SimRespConnection.transaction(
+            List.of(List.of("FLUSHDB"), List.of("MSET", "a", "1", "b", "1"))),
+        TIMEOUT_MS);
+    scheduler.runFor(100);
+    assertThat(takeIncidents())
+        .containsExactlyInAnyOrder(
+            "shard-0 FLUSHDB of database 0", "shard-1 FLUSHDB of database 0");
+
+    scheduler.runFor(11_000);
+    reshardTo(1);
+    replica.forceFullSync("shard-0");
+    restartNodes();
+    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).isTrue();
+    reshardTo(2);
+    assertThat(takeIncidents()).isEmpty();
+
+    send("FLUSHALL");
+    scheduler.runFor(100);
+    assertThat(takeIncidents()).containsExactly("shard-0 FLUSHALL");
+  }
+
+  private void reshardTo(int shards) {
+    assertThat(sentinel().requestReshard(shards)).isTrue();
+    assertThat(
+            scheduler.runUntil(
+                () ->
+                    cluster.topology().shards().size() == shards
+                        && cluster.topology().moves().isEmpty()
+                        && !sentinel().isReshardRequested(),
+                TIMEOUT_MS))
+        .isTrue();
+    assertThat(cluster.awaitHealthy(TIMEOUT_MS)).isTrue();
+  }
+
+  private List<String> takeIncidents() {
+    List<String> all = new ArrayList<>();
+    for (SimNode node : cluster.nodes()) {
+      node.incidents().forEach(it -> all.add(it.shard() + " " + it.description()));
+      node.incidents().clear();
+    }
+    return all;
+  }
+
   private void silence(Runnable fault) {
     failOver(fault, " did not respond", 1_000);
   }

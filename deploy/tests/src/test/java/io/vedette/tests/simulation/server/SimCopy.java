@@ -4,6 +4,7 @@ import io.vedette.auth.acl.UserReplication;
 import io.vedette.auth.acl.Users;
 import io.vedette.auth.login.AuthRateLimiter;
 import io.vedette.auth.login.Authenticator;
+import io.vedette.control.message.Incident;
 import io.vedette.control.message.ToMember;
 import io.vedette.node.copy.CopyAdapters;
 import io.vedette.node.copy.CopyAssembly;
@@ -316,6 +317,11 @@ final class SimCopy implements ShardClock, CopyHost {
   @Override
   public void onServing() {
     node.scheduler().trace(() -> port + " has loaded its data");
+  }
+
+  @Override
+  public void onIncident(Incident incident) {
+    node.incidents().add(incident);
   }
 
   @Override

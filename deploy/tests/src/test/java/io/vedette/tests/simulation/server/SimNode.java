@@ -8,6 +8,7 @@ import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.HeartbeatReply;
+import io.vedette.control.message.Incident;
 import io.vedette.control.message.LeaseGrant;
 import io.vedette.control.message.LeaseRequest;
 import io.vedette.control.message.OverdueScript;
@@ -53,6 +54,7 @@ import io.vedette.tests.simulation.disk.SimDisk;
 import io.vedette.tests.simulation.world.SimEventLoop;
 import io.vedette.tests.simulation.world.SimNetwork;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -77,6 +79,7 @@ public final class SimNode extends SimStatefulProcess {
   private final Map<String, SimCopy> copies = new TreeMap<>();
   private final Map<String, Report> reports = new HashMap<>();
   private final Set<String> forcedFullSyncs = new HashSet<>();
+  private final List<Incident> incidents = new ArrayList<>();
   private ConfigSet config;
   private MemoryBudgets budgets =
       MemoryBudgets.of(new HeapCapacity(Runtime.getRuntime().maxMemory()), 0);
@@ -293,6 +296,11 @@ public final class SimNode extends SimStatefulProcess {
    */
   public void enablePersistenceReports() {
     sendsPersistenceReports = true;
+  }
+
+  /** The stalls and flushes that this node's copies have reported. */
+  List<Incident> incidents() {
+    return incidents;
   }
 
   boolean sendsPersistenceReports() {

@@ -35,6 +35,10 @@ public record ArchivedCut(
     return IntStream.range(0, shards.size()).mapToObj(this::position).toList();
   }
 
+  boolean hasSlotsAt(String shard) {
+    return shards.stream().anyMatch(it -> it.name().equals(shard) && !it.slots().isEmpty());
+  }
+
   public ArchivedCut extendedTo(long laterMs) {
     return new ArchivedCut(timeMs, laterMs, previousMs, shards, offsets, flushes, gap);
   }

@@ -199,6 +199,11 @@ public final class RecoveryCatalog {
     if (ranges.isEmpty() || !includesDiscarded && timelines.isDiscarded(flush.position())) {
       return;
     }
+    // A removed shard flushes itself. A client's flush reaches a shard that owns slots.
+    if (!cut.hasSlotsAt(flush.shard())
+        || !recent.lastEntry().getValue().hasSlotsAt(flush.shard())) {
+      return;
+    }
     Flush last = flushes.isEmpty() ? null : flushes.getLast();
     if (last != null
         && last.command.equals(flush.command())

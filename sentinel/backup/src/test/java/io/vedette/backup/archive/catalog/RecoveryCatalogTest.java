@@ -119,6 +119,27 @@ class RecoveryCatalogTest {
   }
 
   @Test
+  void theCleanupOfARemovedShardIsNotListedAsAFlush() throws IOException {
+    ArchivedShard emptied =
+        new ArchivedShard("shard-1", "b", "", true, 0, false, KeyPlacement.DEFAULT);
+    cut(1_000, 1_000, 10);
+    cuts.add(
+        new ArchivedCut(
+            1_500,
+            1_500,
+            1_000,
+            List.of(SHARDS.getFirst(), emptied),
+            List.of(20L, 20L),
+            List.of(flush(1, 15)),
+            ""));
+    cuts.add(
+        new ArchivedCut(2_000, 2_000, 1_500, SHARDS.subList(0, 1), List.of(30L), List.of(), ""));
+    // A later shard of the same name continues the stream.
+    cut(2_500, 2_500, 40, flush(1, 25));
+    assertThat(catalog().flushes()).isEmpty();
+  }
+
+  @Test
   void aLogKeepsTheRulesOfEachCut() {
     for (String rules : List.of("", "rq:", "rq:", "bull:*,büro:", "")) {
       ArchivedShard shard =
