@@ -54,6 +54,11 @@ public final class ProxyLoopAccess {
           Runnable guard(String name, Runnable task) {
             return task;
           }
+
+          @Override
+          public void onClientAborted(String client, Throwable cause) {
+            throw new AssertionError("aborted " + client, cause);
+          }
         };
   }
 

@@ -180,8 +180,11 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
 
   /** Sends an element or an error to the client. */
   private void answer(byte[] bytes, int from, int to) {
-    pop.onAnswered();
-    place.answer(bytes, from, to);
+    try {
+      pop.onAnswered();
+    } finally {
+      place.answer(bytes, from, to);
+    }
   }
 
   @Override

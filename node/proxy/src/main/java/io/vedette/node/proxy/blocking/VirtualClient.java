@@ -72,7 +72,20 @@ abstract class VirtualClient implements Requester, WaitLocation {
 
   /** Runs a task after a delay; returns an action that cancels it. */
   public final Runnable after(long delayMs, Runnable task) {
-    return core.after(delayMs, task);
+    return core.after(
+        delayMs,
+        () -> {
+          try {
+            task.run();
+          } catch (RuntimeException | Error e) {
+            session.tryAbort(e);
+          }
+        });
+  }
+
+  @Override
+  public final boolean tryAbort(Throwable cause) {
+    return session.tryAbort(cause);
   }
 
   @Override

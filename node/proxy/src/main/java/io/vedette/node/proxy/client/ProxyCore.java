@@ -64,6 +64,11 @@ public final class ProxyCore implements UpstreamContext {
 
     /** Returns a random number from 0 (inclusive) to the bound (exclusive). */
     int randomBelow(int bound);
+
+    /** Reports an unexpected exception that has cost a client its connection. */
+    default void onClientAborted(String client, Throwable cause) {
+      throw new IllegalStateException("aborted " + client, cause);
+    }
   }
 
   private static final long NS_PER_MS = 1_000_000;
@@ -320,6 +325,10 @@ public final class ProxyCore implements UpstreamContext {
   @Override
   public UpstreamSocket connect(SocketOwner upstream) {
     return shell.connect(upstream);
+  }
+
+  void onClientAborted(ProxySession client, Throwable cause) {
+    shell.onClientAborted(client.describe(), cause);
   }
 
   @Override

@@ -408,13 +408,21 @@ public final class ProxySession implements SessionReads.Client {
     inputEnded = true;
     PendingCommand last = replies.last();
     if (blockedCommands > 0 || last != null && last.hasBlocked() && !last.slot().isFilled()) {
-      closeBlockedClient();
+      closeWithoutPendingReplies();
     } else if (last != null && last.mayWaitForKeys()) {
       lastWaitLocation.endWait(last.waitId());
     }
   }
 
-  private void closeBlockedClient() {
+  /** Replies that are already in the output still go out, because they may hold popped elements. */
+  @Override
+  public boolean tryAbort(Throwable cause) {
+    closeWithoutPendingReplies();
+    core.onClientAborted(this, cause);
+    return true;
+  }
+
+  private void closeWithoutPendingReplies() {
     releaseResources();
     socket.closeAfterOutput();
   }
@@ -429,7 +437,7 @@ public final class ProxySession implements SessionReads.Client {
       core.cancelClientWaits(this);
       unlistIfFinished();
     } else if (inputEnded) {
-      closeBlockedClient();
+      closeWithoutPendingReplies();
     }
   }
 

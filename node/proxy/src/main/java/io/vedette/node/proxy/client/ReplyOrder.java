@@ -173,11 +173,11 @@ final class ReplyOrder {
 
   /** Buffers a reply until all earlier commands are answered. */
   void hold(PendingCommand pending, byte[] bytes, int from, int to) {
-    pending.slot().markFilled();
     if (!pending.slot().isMuted() && !closed) {
       pending.slot().keep(bytes, from, to);
       heldBytes += to - from;
     }
+    pending.slot().markFilled();
   }
 
   private void leave() {

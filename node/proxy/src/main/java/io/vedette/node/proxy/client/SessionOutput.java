@@ -141,23 +141,12 @@ public final class SessionOutput {
         && output.hasClientClosed()) {
       UndeliveredPops.onClientClosed(session, pending, bytes, from, to);
     }
-    try {
-      replies.answer(pending, bytes, from, to);
-    } catch (RuntimeException | Error e) {
-      // The client would wait for this reply for ever.
-      session.closeNow();
-      throw e;
-    }
+    replies.answer(pending, bytes, from, to);
   }
 
   void answer(PendingCommand pending, PagedBytes reply) {
     onAnswered(pending);
-    try {
-      replies.answer(pending, reply);
-    } catch (RuntimeException | Error e) {
-      session.closeNow();
-      throw e;
-    }
+    replies.answer(pending, reply);
   }
 
   /** Discards all buffered and future replies. */

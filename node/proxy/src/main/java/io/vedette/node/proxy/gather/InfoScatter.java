@@ -53,7 +53,8 @@ public final class InfoScatter {
       // The request can outlast the reply to INFO, so the client's next commands must not depend on
       // it.
       PendingCommand part =
-          core.pool().take(new InternalRequester(core, 2, new UnconfirmedWrites()), Kind.READ);
+          core.pool()
+              .take(new InternalRequester(core, 2, new UnconfirmedWrites(), session), Kind.READ);
       part.replyTo(needsAllShards ? gather : new TimedPart(gather, shard, i), i);
       part.submit(shard.upstream(2), request, 0, request.length);
     }

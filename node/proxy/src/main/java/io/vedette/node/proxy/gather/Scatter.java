@@ -407,7 +407,7 @@ public final class Scatter {
     PendingCommand probe =
         core.pool()
             .take(
-                new InternalRequester(core, session.protocol(), new UnconfirmedWrites()),
+                new InternalRequester(core, session.protocol(), new UnconfirmedWrites(), session),
                 Kind.READ);
     probe.replyTo(
         (_, reply, from, _) -> {

@@ -317,12 +317,25 @@ class ProxyLoop implements ProxyCore.Shell {
 
   private void flush() {
     flushScheduled = false;
-    core.flush();
+    try {
+      core.flush();
+    } finally {
+      flushClients();
+    }
+  }
+
+  private void flushClients() {
     List<ProxyConnection> current = touched;
     touched = flushing;
     flushing = current;
     for (int i = 0; i < current.size(); i++) {
-      current.get(i).flushOutput();
+      ProxyConnection client = current.get(i);
+      try {
+        client.flushOutput();
+      } catch (RuntimeException | Error e) {
+        client.close();
+        onClientAborted("a client", e);
+      }
     }
     current.clear();
   }
@@ -473,6 +486,12 @@ class ProxyLoop implements ProxyCore.Shell {
 
   Runnable guard(String name, Runnable task) {
     return new PeriodicTask(name, task);
+  }
+
+  @Override
+  public void onClientAborted(String client, Throwable cause) {
+    LoggerFactory.getLogger("Proxy")
+        .warn("Closing the connection to {} after an error", client, cause);
   }
 
   @Override

@@ -93,7 +93,8 @@ final class ForwardedTransaction {
         new InternalRequester(
             core,
             session.protocol(),
-            commands.writes() ? session.written() : new UnconfirmedWrites());
+            commands.writes() ? session.written() : new UnconfirmedWrites(),
+            session);
     List<byte[]> watched = commands.watched() == null ? List.of() : commands.watched().keys();
     this.watchedKeys = texts(watched);
     this.keys = new ArrayList<>(core.shardResolver().keysOf(parsed));

@@ -468,6 +468,13 @@ public final class ProxyHarness implements ProxyCore.Shell {
 
     public boolean reading = true;
     public boolean closed;
+
+    /** Makes {@link #append} throw. */
+    public boolean failsToAppend;
+
+    /** Makes {@link #hasClientClosed} throw. */
+    public boolean failsToProbe;
+
     private final StringBuilder output = new StringBuilder();
 
     public FakeClient() {
@@ -509,11 +516,17 @@ public final class ProxyHarness implements ProxyCore.Shell {
 
     @Override
     public void append(byte[] bytes, int from, int to) {
+      if (failsToAppend) {
+        throw new InjectedFailure();
+      }
       output.append(new String(bytes, from, to - from, StandardCharsets.ISO_8859_1));
     }
 
     @Override
     public boolean hasClientClosed() {
+      if (failsToProbe) {
+        throw new InjectedFailure();
+      }
       return hasUnreadClose;
     }
 
@@ -560,6 +573,17 @@ public final class ProxyHarness implements ProxyCore.Shell {
     @Override
     public void close() {
       closed = true;
+    }
+  }
+
+  private static final class InjectedFailure extends Error {
+    private static final long serialVersionUID = 1;
+  }
+
+  @Override
+  public void onClientAborted(String client, Throwable cause) {
+    if (!(cause instanceof InjectedFailure)) {
+      throw new AssertionError(cause);
     }
   }
 

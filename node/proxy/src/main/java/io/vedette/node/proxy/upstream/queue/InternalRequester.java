@@ -8,11 +8,23 @@ import io.vedette.offheap.PagedBytes;
  *
  * @param protocol the RESP version of the replies
  * @param written records the writes for WAIT
+ * @param client the client whose reply depends on the requests, or null
  */
-public record InternalRequester(int protocol, UnconfirmedWrites written, CommandQueue queue)
+public record InternalRequester(
+    int protocol, UnconfirmedWrites written, CommandQueue queue, Requester client)
     implements Requester {
   public InternalRequester(QueueContext loop, int protocol, UnconfirmedWrites written) {
-    this(protocol, written, new CommandQueue(loop));
+    this(loop, protocol, written, null);
+  }
+
+  public InternalRequester(
+      QueueContext loop, int protocol, UnconfirmedWrites written, Requester client) {
+    this(protocol, written, new CommandQueue(loop), client);
+  }
+
+  @Override
+  public boolean tryAbort(Throwable cause) {
+    return client != null && client.tryAbort(cause);
   }
 
   @Override

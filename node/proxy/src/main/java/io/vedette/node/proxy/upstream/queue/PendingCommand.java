@@ -69,6 +69,9 @@ public final class PendingCommand {
   private PopSource popSource;
   private boolean hasBlocked;
 
+  /** Changes when the instance returns to the pool. */
+  private int generation;
+
   PendingCommand(CommandPool pool) {
     this.pool = pool;
   }
@@ -82,6 +85,7 @@ public final class PendingCommand {
   }
 
   void clear() {
+    generation++;
     client = null;
     collector = null;
     waitsForReplicas = false;
@@ -271,8 +275,32 @@ public final class PendingCommand {
 
   /**
    * Completes the command. This runs client code, which may submit commands or close connections.
+   * An exception disconnects the client, which might otherwise wait forever.
    */
   public void answer(byte[] bytes, int from, int to) {
+    Requester owner = client;
+    int answered = generation;
+    try {
+      deliver(bytes, from, to);
+    } catch (RuntimeException | Error e) {
+      if (owner == null || !owner.tryAbort(e)) {
+        throw e;
+      }
+      if (isUndelivered(answered)) {
+        // The closed session discards the reply, and puts popped elements back.
+        owner.onReply(this, bytes, from, to);
+      }
+    }
+  }
+
+  private boolean isUndelivered(int answeredGeneration) {
+    return generation == answeredGeneration
+        && state == CommandState.ANSWERED
+        && collector == null
+        && !slot.isFilled();
+  }
+
+  private void deliver(byte[] bytes, int from, int to) {
     markAnswered();
     if (collector instanceof ReplyCollector receiver) {
       int index = part;
@@ -291,8 +319,19 @@ public final class PendingCommand {
 
   /** Completes a command without a collector. The client shares the large reply. */
   public void answer(PagedBytes reply) {
-    markAnswered();
-    client.onReply(this, reply);
+    Requester owner = client;
+    int answered = generation;
+    try {
+      markAnswered();
+      owner.onReply(this, reply);
+    } catch (RuntimeException | Error e) {
+      if (!owner.tryAbort(e)) {
+        throw e;
+      }
+      if (isUndelivered(answered)) {
+        owner.onReply(this, reply);
+      }
+    }
   }
 
   /** Answers the command with an error, whose text starts with the error prefix. */
@@ -308,12 +347,15 @@ public final class PendingCommand {
 
   /** Ends the command without delivering a reply. */
   public void markAnswered() {
-    endTiming();
-    if (entry.isLinked()) {
-      queue().remove(this);
+    try {
+      endTiming();
+    } finally {
+      if (entry.isLinked()) {
+        queue().remove(this);
+      }
+      transitionTo(CommandState.ANSWERED, null);
+      request.release();
     }
-    transitionTo(CommandState.ANSWERED, null);
-    request.release();
   }
 
   private void endTiming() {

@@ -38,6 +38,14 @@ public interface Requester {
 
   void onReply(PendingCommand pending, byte[] bytes, int from, int to);
 
+  /**
+   * Disconnects the client after an unexpected exception, which may have lost one of its replies.
+   * Returns false if there is no client.
+   */
+  default boolean tryAbort(Throwable cause) {
+    return false;
+  }
+
   /** Returns true if the reply is dropped for lack of memory, and the read is repeated later. */
   default boolean tryPostpone(PendingCommand read, long replyBytes) {
     return false;
