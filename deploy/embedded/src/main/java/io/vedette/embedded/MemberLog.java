@@ -3,7 +3,6 @@ package io.vedette.embedded;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.spi.LoggerContextListener;
 import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.classic.turbo.TurboFilter;
@@ -21,6 +20,9 @@ import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 import org.slf4j.helpers.FormattingTuple;
@@ -29,13 +31,12 @@ import org.slf4j.helpers.MessageFormatter;
 /**
  * Writes the events of one embedded member to its log file. The application's appenders get only
  * its warnings and errors, and nothing after its crash. Needs Logback as the backend.
- *
- * <p>The filter outlasts a reset of Logback, with which Spring Boot starts. It cannot register a
- * listener in advance, because Spring also stops Logback, which removes all listeners.
  */
-final class MemberLog extends TurboFilter implements LoggerContextListener {
+final class MemberLog extends TurboFilter {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT);
+  private static final Executor NEXT_CHECK =
+      CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS, Runnable::run);
 
   private final MemberContext member = MemberContext.current();
   private final LogRateLimiter warnings = LogRateLimiter.forAllWarnings();
@@ -54,7 +55,7 @@ final class MemberLog extends TurboFilter implements LoggerContextListener {
         new MemberLog(
             new PrintStream(
                 new FileOutputStream(path.toFile(), true), true, StandardCharsets.UTF_8));
-    log.backend.addTurboFilter(log);
+    log.keepInstalled();
     log.member.onHalt(MemberContext.Stage.LOG, log::close);
   }
 
@@ -64,32 +65,19 @@ final class MemberLog extends TurboFilter implements LoggerContextListener {
     file.close();
   }
 
-  /** A reset stops the filters, removes them, and then calls the listeners. */
-  @Override
-  public void stop() {
-    backend.addListener(this);
-  }
-
-  @Override
-  public synchronized void onReset(LoggerContext context) {
+  /**
+   * Spring Boot removes all filters when a context starts or closes. Logback has no event for the
+   * latter, so this method polls.
+   */
+  private synchronized void keepInstalled() {
     if (!isClosed) {
-      backend.addTurboFilter(this);
+      if (!backend.getTurboFilterList().contains(this)) {
+        // While a context starts, Spring has a filter that denies all events.
+        backend.getTurboFilterList().add(0, this);
+      }
+      NEXT_CHECK.execute(this::keepInstalled);
     }
   }
-
-  @Override
-  public boolean isResetResistant() {
-    return false;
-  }
-
-  @Override
-  public void onStart(LoggerContext context) {}
-
-  @Override
-  public void onStop(LoggerContext context) {}
-
-  @Override
-  public void onLevelChange(Logger logger, Level level) {}
 
   @Override
   public FilterReply decide(
@@ -118,7 +106,7 @@ final class MemberLog extends TurboFilter implements LoggerContextListener {
     return isWarning && message.isPresent() ? FilterReply.NEUTRAL : FilterReply.DENY;
   }
 
-  private synchronized void write(Logger logger, Level level, String message, Throwable cause) {
+  private void write(Logger logger, Level level, String message, Throwable cause) {
     String name = logger.getName().substring(logger.getName().lastIndexOf('.') + 1);
     String trace = cause == null ? "" : ThrowableProxyUtil.asString(new ThrowableProxy(cause));
     file.print(
