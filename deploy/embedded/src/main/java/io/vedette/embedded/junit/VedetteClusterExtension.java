@@ -3,16 +3,22 @@ package io.vedette.embedded.junit;
 import io.vedette.embedded.VedetteCluster;
 import io.vedette.embedded.VedetteClusterOptions;
 import io.vedette.embedded.VedetteMember;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ExtensionContext.Store;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives the tests of a class one embedded cluster, as a parameter or through {@link #cluster}:
+ * Gives tests an embedded cluster, as a parameter or through {@link #cluster}:
  *
  * <pre>{@code
  * @RegisterExtension
@@ -20,7 +26,12 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * }</pre>
  *
  * <p>Before each test, it restarts the members that are down, waits until the cluster is ready, and
- * deletes its keys, functions and scripts. It closes the cluster after the class.
+ * deletes its keys, functions and scripts.
+ *
+ * <p>The cluster of a static field keeps its ports until the end of the test run, because Spring
+ * caches a context for the next class. Each extension has its own cluster, so that the workers of a
+ * cached context cannot take the jobs of unrelated tests. The cluster of an instance field is
+ * closed after each test.
  */
 public final class VedetteClusterExtension
     implements BeforeAllCallback,
@@ -28,8 +39,17 @@ public final class VedetteClusterExtension
         AfterEachCallback,
         AfterAllCallback,
         ParameterResolver {
+  private static final Namespace NAMESPACE = Namespace.create(VedetteClusterExtension.class);
+
+  /** Further clusters without a running class are suspended, to free their threads and memory. */
+  private static final int MAX_IDLE_CLUSTERS = 2;
+
+  /** The extensions whose clusters run without a class, oldest first. Guarded by itself. */
+  private static final Deque<VedetteClusterExtension> IDLE = new ArrayDeque<>();
+
   private final VedetteClusterOptions options;
   private VedetteCluster cluster;
+  private boolean isSuspended;
 
   /** The running classes: more than one with nested tests, and none for an instance field. */
   private int classes;
@@ -47,35 +67,83 @@ public final class VedetteClusterExtension
   public synchronized VedetteCluster cluster() {
     if (cluster == null) {
       cluster = options.start();
+    } else if (isSuspended) {
+      repair(cluster);
     }
+    isSuspended = false;
     return cluster;
   }
 
+  private static void repair(VedetteCluster cluster) {
+    cluster.members().stream().filter(it -> !it.isRunning()).forEach(VedetteMember::restart);
+    cluster.awaitReady();
+  }
+
+  /** The deprecated store method has no replacement in JUnit 5. */
   @Override
+  @SuppressWarnings("deprecation")
   public synchronized void beforeAll(ExtensionContext context) {
     classes++;
+    leaveIdle();
+    context.getRoot().getStore(NAMESPACE).getOrComputeIfAbsent(this, EndOfRun::new);
+    if (cluster != null) {
+      // A cached context needs the cluster before the first test does.
+      repair(cluster);
+      isSuspended = false;
+    }
   }
 
   @Override
   public void beforeEach(ExtensionContext context) {
-    cluster().members().stream().filter(it -> !it.isRunning()).forEach(VedetteMember::restart);
-    cluster().awaitReady();
+    repair(cluster());
     cluster().flush();
   }
 
   @Override
-  public void afterEach(ExtensionContext context) {
-    closeIfUnused();
+  public synchronized void afterEach(ExtensionContext context) {
+    if (classes == 0) {
+      close();
+    }
   }
 
   @Override
-  public synchronized void afterAll(ExtensionContext context) {
-    classes--;
-    closeIfUnused();
+  public void afterAll(ExtensionContext context) {
+    VedetteClusterExtension oldest = endClass();
+    if (oldest != null) {
+      oldest.suspendIfUnused();
+    }
   }
 
-  private synchronized void closeIfUnused() {
+  /** Returns the extension that exceeds the limit of idle clusters, or null. */
+  private synchronized VedetteClusterExtension endClass() {
+    if (--classes > 0 || cluster == null) {
+      return null;
+    }
+    synchronized (IDLE) {
+      IDLE.addLast(this);
+      return IDLE.size() > MAX_IDLE_CLUSTERS ? IDLE.removeFirst() : null;
+    }
+  }
+
+  private void leaveIdle() {
+    synchronized (IDLE) {
+      IDLE.remove(this);
+    }
+  }
+
+  /** Crashes all members at once, so that none of them reacts to the loss of another. */
+  private synchronized void suspendIfUnused() {
     if (classes == 0 && cluster != null) {
+      isSuspended = true;
+      try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        cluster.members().forEach(member -> threads.execute(member::crash));
+      }
+    }
+  }
+
+  private synchronized void close() {
+    leaveIdle();
+    if (cluster != null) {
       cluster.close();
       cluster = null;
     }
@@ -89,5 +157,15 @@ public final class VedetteClusterExtension
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
     return cluster();
+  }
+
+  /** Closes the cluster. JUnit calls it through either interface, depending on its version. */
+  @SuppressWarnings("deprecation")
+  private record EndOfRun(VedetteClusterExtension extension)
+      implements Store.CloseableResource, AutoCloseable {
+    @Override
+    public void close() {
+      extension.close();
+    }
   }
 }
