@@ -1,0 +1,2 @@
+/** An application that uses Redis through Spring Boot and Redisson. */
+package com.example.shop;
