@@ -25,9 +25,12 @@ public final class CpuAffinity {
     calls.get(all);
   }
 
-  /** Returns null if the C library lacks the affinity functions. */
+  /**
+   * Returns null if the C library lacks the affinity functions, or if the JVM would warn an
+   * embedding application about them.
+   */
   public static CpuAffinity ofCurrentThread() {
-    CpuCalls calls = CpuCalls.find();
+    CpuCalls calls = CpuCalls.class.getModule().isNativeAccessEnabled() ? CpuCalls.find() : null;
     return calls == null ? null : new CpuAffinity(calls);
   }
 
