@@ -1,7 +1,7 @@
 package io.vedette.node;
 
 /** Detects an application that has replaced Netty with an older version. */
-public final class NettyRequirement {
+final class NettyRequirement {
   /** The version in {@code pom.xml}. */
   static final String VERSION = "4.2.22.Final";
 
@@ -11,7 +11,7 @@ public final class NettyRequirement {
   private NettyRequirement() {}
 
   /** Throws IllegalStateException with the remedy if Netty is too old. */
-  public static void check(ClassLoader loader) {
+  static void check(ClassLoader loader) {
     if (loader.getResource(MARKER) == null) {
       throw new IllegalStateException(
           "Vedette needs Netty 4.2, but the class path has an older version. With Spring Boot, set"

@@ -19,7 +19,6 @@ import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.CopyInfo;
 import io.vedette.cluster.view.NodeHandover;
 import io.vedette.cluster.view.ShardView;
-import io.vedette.node.NettyRequirement;
 import io.vedette.protocol.topology.SlotSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +43,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>{@code
  * try (var cluster = VedetteCluster.with().shards(2).start()) {
- *   var client = new JedisPooled(cluster.uri());
+ *   var client = new Jedis(URI.create(cluster.uri()), 30_000);
  *   var master = cluster.masterOf("order:17");
  *   master.crash();
  *   master.restart();
@@ -96,7 +95,6 @@ public final class VedetteCluster implements AutoCloseable {
       Function<FreePorts, ClusterLayout> chooseLayout,
       int proxyCount,
       Function<ProcessRole, List<String>> arguments) {
-    NettyRequirement.check(VedetteCluster.class.getClassLoader());
     Deque<AutoCloseable> resources = new ConcurrentLinkedDeque<>();
     try {
       Path directory = given.isPresent() ? requireEmpty(given.get()) : createTemporary(resources);

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * static VedetteClusterExtension redis = new VedetteClusterExtension(VedetteCluster.with().shards(2));
  * }</pre>
  *
- * <p>Before each test, it restarts the members that are down, waits until the cluster is ready, and
- * deletes its keys, functions and scripts.
+ * <p>Before each test, it heals all faults, restarts the members that are down, waits until the
+ * cluster is ready, and deletes its keys, functions and scripts.
  *
  * <p>The cluster of a static field keeps its ports until the end of the test run, because Spring
  * caches a context for the next class. Each extension has its own cluster, so that the workers of a
@@ -75,6 +75,7 @@ public final class VedetteClusterExtension
   }
 
   private static void repair(VedetteCluster cluster) {
+    cluster.heal();
     cluster.members().stream().filter(it -> !it.isRunning()).forEach(VedetteMember::restart);
     cluster.awaitReady();
   }

@@ -49,6 +49,17 @@ class VedetteClusterExtensionTest {
   }
 
   @Test
+  void faultsEndBeforeTheNextTest() {
+    VedetteClusterExtension extension = newExtension();
+    extension.beforeAll(context);
+    VedetteCluster cluster = runTest(extension);
+    cluster.member("node-1").isolate();
+    cluster.proxy().dropNextReply();
+    runTest(extension);
+    extension.afterAll(context);
+  }
+
+  @Test
   void anInstanceFieldClosesItsClusterAfterTheTest() {
     assertThat(runTest(newExtension()).directory()).doesNotExist();
   }
