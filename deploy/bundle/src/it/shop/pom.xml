@@ -64,6 +64,17 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/test/java</root>
+                <root>${project.basedir}/${boot.directory}/src/test/java</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -78,6 +89,7 @@
       <id>boot-3</id>
       <properties>
         <boot.version>3.5.16</boot.version>
+        <boot.directory>boot-3</boot.directory>
         <redisson.version>3.52.0</redisson.version>
       </properties>
       <dependencies>
@@ -94,6 +106,7 @@
       <id>boot-4</id>
       <properties>
         <boot.version>4.2.0</boot.version>
+        <boot.directory>boot-4</boot.directory>
         <redisson.version>4.8.0</redisson.version>
       </properties>
       <dependencies>

@@ -114,7 +114,7 @@ class SpringBootIT {
             "-DargLine=" + JVM_OPTIONS);
     assertThat(output)
         .containsPattern("Tests run: [1-9]\\d+, Failures: 0, Errors: 0, Skipped: 0\\R")
-        .doesNotContain("NoClassDefFoundError", "NoSuchMethodError");
+        .doesNotContain("NoClassDefFoundError", "NoSuchMethodError", "called by io.vedette");
   }
 
   private static String runMaven(Path project, String... arguments) throws Exception {
