@@ -1,14 +1,13 @@
 package io.vedette.testkit;
 
-import java.io.File;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 
 /** What an operator does by mistake to a file or directory of a running process. */
@@ -62,10 +61,16 @@ public enum FileSlip {
     return to;
   }
 
-  private static List<Path> walk(Path root) {
+  private static List<Path> walk(Path root) throws IOException {
     List<Path> all = new ArrayList<>(List.of(root));
-    for (File child : Objects.requireNonNullElse(root.toFile().listFiles(), new File[0])) {
-      all.addAll(walk(child.toPath()));
+    if (Files.isDirectory(root)) {
+      try (DirectoryStream<Path> children = Files.newDirectoryStream(root)) {
+        for (Path child : children) {
+          all.addAll(walk(child));
+        }
+      } catch (NoSuchFileException _) {
+        // The process has just deleted it.
+      }
     }
     return all;
   }

@@ -1,6 +1,8 @@
 package io.vedette.tests.simulation.disk;
 
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.channels.SeekableByteChannel;
@@ -11,6 +13,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
@@ -32,7 +35,8 @@ import java.util.stream.Stream;
 
 /**
  * An in-memory file system on which the real persistence and recovery code runs. A power loss cuts
- * off data that was not fsynced. Creating, renaming and deleting a file are durable at once.
+ * off data that was not fsynced. Creating, renaming and deleting a file are durable at once, except
+ * in the images of {@link CrashPoints}.
  */
 public final class SimDisk extends FileSystemProvider {
   private final SimFileSystem fileSystem = new SimFileSystem(this);
@@ -45,6 +49,9 @@ public final class SimDisk extends FileSystemProvider {
   private boolean isFull;
   private boolean hasLostFiles;
   private long fsyncs;
+
+  /** Null unless the calls are being recorded. */
+  private CrashPoints crashPoints;
 
   /** Returns a directory below the root, which is created if necessary. */
   public Path directory(String name) {
@@ -72,9 +79,44 @@ public final class SimDisk extends FileSystemProvider {
     return fsyncs;
   }
 
-  void sync(SimFile file) {
+  void sync(Path path, SimFile file) {
+    beforeChange("fsync", path);
     fsyncs++;
     file.sync();
+    if (crashPoints != null && file.isDirectory()) {
+      crashPoints.onDirectorySynced(path);
+    }
+  }
+
+  /** Records that another program has changed files, which can make an operation fail. */
+  void markChangedByOperator() {
+    hasLostFiles = true;
+  }
+
+  void setCrashPoints(CrashPoints recorder) {
+    crashPoints = recorder;
+  }
+
+  void beforeChange(String call, Path path) {
+    if (crashPoints != null) {
+      crashPoints.stop("before " + call + " " + path);
+    }
+  }
+
+  Map<Path, SimFile> entries() {
+    return files;
+  }
+
+  /** Returns the content of every file, by its path. */
+  public Map<String, String> contents() {
+    Map<String, String> contents = new TreeMap<>();
+    files.forEach(
+        (path, file) -> {
+          if (file.isRegularFile()) {
+            contents.put(path.toString(), file.text());
+          }
+        });
+    return contents;
   }
 
   /** Whether a write can fail for lack of space. */
@@ -123,9 +165,12 @@ public final class SimDisk extends FileSystemProvider {
 
   /** Replaces all files with those of another disk. */
   public void restore(SimDisk backup) {
+    restore(backup.files);
+  }
+
+  void restore(Map<Path, SimFile> entries) {
     files.clear();
-    backup.files.forEach(
-        (path, file) -> files.put(fileSystem.getPath(path.toString()), file.copy()));
+    entries.forEach((path, file) -> files.put(fileSystem.getPath(path.toString()), file.copy()));
   }
 
   private void requireParent(Path path) throws NoSuchFileException {
@@ -152,8 +197,13 @@ public final class SimDisk extends FileSystemProvider {
   public FileChannel newFileChannel(
       Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
       throws IOException {
-    if (options.contains(StandardOpenOption.CREATE)) {
+    boolean mustBeNew = options.contains(StandardOpenOption.CREATE_NEW);
+    if (mustBeNew && files.containsKey(path)) {
+      throw new FileAlreadyExistsException(path.toString());
+    }
+    if (mustBeNew || options.contains(StandardOpenOption.CREATE)) {
       requireParent(path);
+      beforeChange("create", path);
       files.putIfAbsent(path, new SimFile(false));
     }
     SimFile file = find(path);
@@ -163,7 +213,7 @@ public final class SimDisk extends FileSystemProvider {
     if (options.contains(StandardOpenOption.DELETE_ON_CLOSE)) {
       unlinked.put(path, files.remove(path));
     }
-    return new SimFileChannel(this, file);
+    return new SimFileChannel(this, path, file);
   }
 
   @Override
@@ -204,12 +254,16 @@ public final class SimDisk extends FileSystemProvider {
     if (path.getParent() != null) {
       createDirectory(path.getParent());
     }
-    files.putIfAbsent(path, new SimFile(true));
+    if (!files.containsKey(path)) {
+      beforeChange("mkdir", path);
+      files.put(path, new SimFile(true));
+    }
   }
 
   @Override
   public void createLink(Path link, Path existing) throws IOException {
     requireParent(link);
+    beforeChange("link", link);
     files.put(link, find(existing));
   }
 
@@ -217,12 +271,13 @@ public final class SimDisk extends FileSystemProvider {
   public void delete(Path path) throws IOException {
     find(path);
     requireNoEntries(path);
+    beforeChange("delete", path);
     files.remove(path);
   }
 
   @Override
   public void move(Path source, Path target, CopyOption... options) throws IOException {
-    requireNoEntries(source);
+    find(source);
     requireParent(target);
     List<CopyOption> given = List.of(options);
     if (files.containsKey(target)
@@ -230,8 +285,11 @@ public final class SimDisk extends FileSystemProvider {
         && !given.contains(StandardCopyOption.ATOMIC_MOVE)) {
       throw new FileAlreadyExistsException(target.toString());
     }
-    files.put(target, find(source));
-    files.remove(source);
+    beforeChange("rename", source);
+    for (Path path : files.keySet().stream().filter(it -> it.startsWith(source)).toList()) {
+      Path renamed = path.equals(source) ? target : target.resolve(source.relativize(path));
+      files.put(renamed, files.remove(path));
+    }
   }
 
   @Override
@@ -242,9 +300,6 @@ public final class SimDisk extends FileSystemProvider {
   @Override
   public <A extends BasicFileAttributes> A readAttributes(
       Path path, Class<A> type, LinkOption... options) throws IOException {
-    if (type != BasicFileAttributes.class) {
-      throw new UnsupportedOperationException();
-    }
     return type.cast(find(path));
   }
 
@@ -269,13 +324,13 @@ public final class SimDisk extends FileSystemProvider {
   }
 
   @Override
-  public void copy(Path source, Path target, CopyOption... options) {
-    throw new UnsupportedOperationException();
+  public void copy(Path source, Path target, CopyOption... options) throws IOException {
+    Files.write(target, Files.readAllBytes(source), StandardOpenOption.CREATE_NEW);
   }
 
   @Override
-  public boolean isSameFile(Path one, Path other) {
-    throw new UnsupportedOperationException();
+  public boolean isSameFile(Path one, Path other) throws IOException {
+    return find(one) == find(other);
   }
 
   @Override
@@ -291,7 +346,10 @@ public final class SimDisk extends FileSystemProvider {
   @Override
   public <V extends FileAttributeView> V getFileAttributeView(
       Path path, Class<V> type, LinkOption... options) {
-    throw new UnsupportedOperationException();
+    // All files have the same owner and mode, so the setters do nothing.
+    InvocationHandler view =
+        (_, method, _) -> method.getName().equals("readAttributes") ? find(path) : null;
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, view));
   }
 
   @Override

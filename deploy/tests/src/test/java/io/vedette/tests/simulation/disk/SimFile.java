@@ -1,13 +1,20 @@
 package io.vedette.tests.simulation.disk;
 
 import java.nio.ByteBuffer;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.GroupPrincipal;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** The content of a simulated file, and how much of it is fsynced. */
-final class SimFile implements BasicFileAttributes {
+final class SimFile implements PosixFileAttributes {
+  private static final GroupPrincipal OWNER = () -> "vedette";
+
   private final boolean isDirectory;
   private byte[] bytes = new byte[0];
   private int size;
@@ -25,6 +32,10 @@ final class SimFile implements BasicFileAttributes {
     return copy;
   }
 
+  String text() {
+    return new String(bytes, 0, size, StandardCharsets.ISO_8859_1);
+  }
+
   int read(ByteBuffer target, long position) {
     if (position >= size) {
       return -1;
@@ -40,6 +51,7 @@ final class SimFile implements BasicFileAttributes {
     if (end > bytes.length) {
       bytes = Arrays.copyOf(bytes, 2 * end);
     }
+    Arrays.fill(bytes, size, Math.max(size, (int) position), (byte) 0);
     source.get(bytes, (int) position, length);
     size = Math.max(size, end);
     return length;
@@ -52,6 +64,10 @@ final class SimFile implements BasicFileAttributes {
 
   void sync() {
     syncedSize = size;
+  }
+
+  void dropUnsyncedBytes() {
+    size = syncedSize;
   }
 
   /** Keeps the fsynced bytes and, in half of the cases, a random prefix of the rest. */
@@ -103,5 +119,20 @@ final class SimFile implements BasicFileAttributes {
   @Override
   public Object fileKey() {
     return this;
+  }
+
+  @Override
+  public UserPrincipal owner() {
+    return OWNER;
+  }
+
+  @Override
+  public GroupPrincipal group() {
+    return OWNER;
+  }
+
+  @Override
+  public Set<PosixFilePermission> permissions() {
+    return Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
   }
 }

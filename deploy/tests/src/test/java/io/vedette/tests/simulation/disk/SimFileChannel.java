@@ -7,14 +7,17 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.Path;
 
 /** An open {@link SimFile}. Supports the operations that persistence and recovery use. */
 final class SimFileChannel extends FileChannel {
   private final SimDisk disk;
+  private final Path path;
   private final SimFile file;
   private long position;
 
-  SimFileChannel(SimDisk disk, SimFile file) {
+  SimFileChannel(SimDisk disk, Path path, SimFile file) {
+    this.path = path;
     this.disk = disk;
     this.file = file;
   }
@@ -43,6 +46,7 @@ final class SimFileChannel extends FileChannel {
     if (at + source.remaining() - file.size() > disk.freeBytes()) {
       throw new IOException("No space left on device");
     }
+    disk.beforeChange("write", path);
     return file.write(source, at);
   }
 
@@ -64,6 +68,7 @@ final class SimFileChannel extends FileChannel {
 
   @Override
   public FileChannel truncate(long size) {
+    disk.beforeChange("truncate", path);
     file.truncate(size);
     position = Math.min(position, size);
     return this;
@@ -71,7 +76,7 @@ final class SimFileChannel extends FileChannel {
 
   @Override
   public void force(boolean metadata) {
-    disk.sync(file);
+    disk.sync(path, file);
   }
 
   @Override
@@ -110,7 +115,7 @@ final class SimFileChannel extends FileChannel {
   }
 
   @Override
-  public FileLock tryLock(long at, long size, boolean shared) {
-    throw new UnsupportedOperationException();
+  public FileLock tryLock(long at, long size, boolean shared) throws IOException {
+    throw new IOException("No locks available");
   }
 }

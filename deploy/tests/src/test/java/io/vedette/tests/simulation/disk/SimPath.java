@@ -78,7 +78,7 @@ record SimPath(SimFileSystem fileSystem, String text) implements Path {
 
   @Override
   public boolean startsWith(Path other) {
-    throw new UnsupportedOperationException();
+    return (text + "/").startsWith(other + "/");
   }
 
   @Override
@@ -88,7 +88,7 @@ record SimPath(SimFileSystem fileSystem, String text) implements Path {
 
   @Override
   public Path relativize(Path other) {
-    throw new UnsupportedOperationException();
+    return new SimPath(fileSystem, other.toString().substring(text.length() + 1));
   }
 
   @Override
