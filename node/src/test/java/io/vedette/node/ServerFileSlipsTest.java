@@ -283,4 +283,56 @@ class ServerFileSlipsTest {
     Files.move(manifest, dir.resolve(AOF + ".kept-1/appendonly.aof.manifest"));
     assertThat(loadKeptAof()).containsExactly("1");
   }
+
+  /** Release 0.10 left this state if it crashed during a repair. */
+  @Test
+  void aServerDoesNotStartEmptyBesideAnAofThatWasSetAside() throws IOException {
+    try (Vedette server = options(dir, "yes").start();
+        Jedis client = client(server)) {
+      client.rpush("list", "1");
+    }
+    Files.move(dir.resolve(AOF), dir.resolve(AOF + ".kept-1"));
+    Files.createDirectory(dir.resolve(AOF));
+
+    assertThatThrownBy(() -> options(dir, "yes").start())
+        .hasMessageContainingAll("no manifest", AOF + ".kept-1");
+
+    Files.delete(dir.resolve(AOF));
+    assertThat(load(dir, "yes")).isEmpty();
+    assertThat(loadKeptAof()).containsExactly("1");
+  }
+
+  @Test
+  void anAofThatAppearsWhileAppendonlyIsOffIsKept() throws IOException {
+    Path source = Files.createDirectory(parent.resolve("source"));
+    try (Vedette server = options(source, "yes").start();
+        Jedis client = client(server)) {
+      client.rpush("list", "foreign");
+    }
+    for (String start : List.of("first", "second")) {
+      try (Vedette server = options(dir, "no").with("save", "3600", "1").start();
+          Jedis client = client(server)) {
+        client.rpush("list", start);
+        if (start.equals("second")) {
+          Files.move(source.resolve(AOF), dir.resolve(AOF));
+          client.configSet("appendonly", "yes");
+        }
+      }
+    }
+
+    assertThat(load(dir, "yes")).containsExactly("first", "second");
+    assertThat(loadKeptAof()).containsExactly("foreign");
+  }
+
+  @Test
+  void growthBeforeARestartCountsTowardTheNextRewrite() {
+    try (Vedette server = options(dir, "yes").start();
+        Jedis client = client(server)) {
+      client.set("key", "v".repeat(10_000));
+    }
+    try (Vedette server = options(dir, "yes").with("auto-aof-rewrite-min-size", "1kb").start();
+        Jedis client = client(server)) {
+      awaitRewrites(client, 1);
+    }
+  }
 }

@@ -105,9 +105,30 @@ public record AofManifest(
         lastIncrementSequence);
   }
 
-  /** Returns a copy that no longer lists the replaced files. */
-  public AofManifest withoutHistory() {
-    return new AofManifest(base, List.of(), increments, lastBaseSequence, lastIncrementSequence);
+  /** Returns a copy with other replaced files. */
+  public AofManifest withHistory(List<AofFile> replaced) {
+    List<AofFile> old = replaced.stream().map(AofFile::asHistory).toList();
+    return new AofManifest(base, old, increments, lastBaseSequence, lastIncrementSequence);
+  }
+
+  /** Whether a file has a higher sequence number than this manifest has used for its kind. */
+  public boolean precedes(AofFile file) {
+    boolean isBase = file.kind() == AofFile.Kind.BASE;
+    return file.sequence() > (isBase ? lastBaseSequence : lastIncrementSequence);
+  }
+
+  /** Returns a copy whose next files are numbered after these. */
+  public AofManifest after(List<AofFile> files) {
+    long lastBase = lastBaseSequence;
+    long lastIncrement = lastIncrementSequence;
+    for (AofFile file : files) {
+      if (file.kind() == AofFile.Kind.BASE) {
+        lastBase = Math.max(lastBase, file.sequence());
+      } else {
+        lastIncrement = Math.max(lastIncrement, file.sequence());
+      }
+    }
+    return new AofManifest(base, history, increments, lastBase, lastIncrement);
   }
 
   /**

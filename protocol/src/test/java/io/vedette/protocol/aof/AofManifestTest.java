@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AofManifestTest {
@@ -51,8 +52,8 @@ class AofManifestTest {
     for (AofManifest one : new AofManifest[] {first, based, rewriting, rewritten}) {
       assertThat(AofManifest.parse(one.toBytes())).isEqualTo(one);
     }
-    assertThat(rewritten.withoutHistory().history()).isEmpty();
-    assertThat(rewritten.withoutHistory().toLoad()).isEqualTo(rewritten.toLoad());
+    assertThat(rewritten.withHistory(List.of()).history()).isEmpty();
+    assertThat(rewritten.withHistory(List.of()).toLoad()).isEqualTo(rewritten.toLoad());
   }
 
   @Test

@@ -231,17 +231,18 @@ public final class JournalFile implements Closeable {
     failure = null;
   }
 
-  /** Whether the file has been deleted, renamed or replaced. */
+  /** Whether the file has been deleted, renamed or replaced, and is not restored yet. */
   boolean isReplaced() throws IOException {
     Optional<Object> present = FileKeys.of(path);
     return present.isEmpty()
         || !present.equals(fileKey)
+        || failure instanceof NoSuchFileException
         || failure == null && Files.size(path) != sizeBytes;
   }
 
   /** Writes a file that {@link #isReplaced} again, and keeps the one that has taken its place. */
   void restore() throws IOException {
-    KeptFiles.setAside(path);
+    KeptFiles.keepForeign(path);
     failure = new NoSuchFileException(path.toString());
     repair();
   }

@@ -33,6 +33,7 @@ final class MutantsMain {
           "ClusterSimTest#guaranteesHoldUnderAimedFaults",
           "ClusterSimTest#guaranteesHoldUnderRandomFaults",
           "IncompleteAofSimTest#crashesLoseNoWriteWhileAVoterCreatesItsAof",
+          "CrashAtEveryCallSimTest#theOpenFileIsReplacedByAnIdenticalCopy",
           "MigratedWritesSimTest#aWriteRunsAtMostOnceIfItsSlotMovesBeforeAFailover",
           "HealingSimTest#theClusterHealsItselfAndKeepsItsReplicas",
           "RecoverySimTest#recoveryKeepsTheWritesThatStillExist",

@@ -9,7 +9,6 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
@@ -35,7 +34,7 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
   private final TimedAofFiles disk;
   private final Consumer<AofTaskResult> shard;
   private final DiskWait wait;
-  private ActorRef<Path> unlisted;
+  private ActorRef<FileStamp> unlisted;
 
   private AofActor(
       ActorContext<Message> context,
@@ -110,12 +109,12 @@ public final class AofActor extends AbstractOnMessageBehavior<AofActor.Message> 
     return result;
   }
 
-  private void delete(Path path) {
+  private void delete(FileStamp file) {
     if (unlisted == null) {
       unlisted =
           getContext()
               .spawn(AofCleanupActor.create(), "unlisted-files", DispatcherSelector.blocking());
     }
-    unlisted.tell(path);
+    unlisted.tell(file);
   }
 }

@@ -72,6 +72,11 @@ public final class AofAdapter implements AofDisk {
   }
 
   @Override
+  public void adoptFiles(boolean hasReadFiles) {
+    disk.files().adopt(hasReadFiles);
+  }
+
+  @Override
   public void submit(long chain, AofTask task) {
     Worker worker = task.syncs() ? syncs : writes;
     worker.wait.onAsyncTask();

@@ -40,15 +40,16 @@ final class AofChain {
 
   /** Adopts the manifest read at startup and the sizes of its files. */
   void recovered(AofManifest read, long ofBase, long ofIncrements, long ofLast) {
-    manifest = read.withoutHistory();
+    manifest = read.withHistory(List.of());
     draft = false;
     baseBytes = ofBase;
     earlierIncrementBytes = ofIncrements - ofLast;
     openIncrementBytes = ofLast;
-    sizeAfterRewrite = size();
+    // The size after the last rewrite is not stored, and the current one would hide all growth.
+    sizeAfterRewrite = ofBase;
   }
 
-  /** Skips the sequence numbers used by the chain that is being replaced. */
+  /** Skips the sequence numbers that files in the directory use. */
   void skipTo(AofManifest replaced) {
     long base = Math.max(manifest.lastBaseSequence(), replaced.lastBaseSequence());
     long increment = Math.max(manifest.lastIncrementSequence(), replaced.lastIncrementSequence());
@@ -114,7 +115,7 @@ final class AofChain {
 
   /** Records that the rewritten manifest is active. */
   void installed(AofManifest rewritten, long ofBase) {
-    manifest = rewritten.withoutHistory();
+    manifest = rewritten.withHistory(List.of());
     draft = false;
     baseBytes = ofBase;
     earlierIncrementBytes = 0;
@@ -131,7 +132,7 @@ final class AofChain {
     return baseBytes + earlierIncrementBytes + openIncrementBytes;
   }
 
-  /** Returns the total size in bytes after the last rewrite or load. */
+  /** Returns the total size in bytes after the last rewrite; after a restart, the base's size. */
   long sizeAfterRewrite() {
     return sizeAfterRewrite;
   }

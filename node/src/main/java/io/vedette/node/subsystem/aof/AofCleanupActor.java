@@ -3,8 +3,6 @@ package io.vedette.node.subsystem.aof;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,15 +20,15 @@ final class AofCleanupActor {
 
   private AofCleanupActor() {}
 
-  static Behavior<Path> create() {
+  static Behavior<FileStamp> create() {
     return Behaviors.setup(
         context ->
             Behaviors.receiveMessage(
-                path -> {
+                file -> {
                   try {
-                    Files.deleteIfExists(path);
+                    file.delete();
                   } catch (IOException | RuntimeException | Error e) {
-                    LOG.warn("Cannot delete {}: {}", path, e.getMessage());
+                    LOG.warn("Cannot delete {}: {}", file.path(), e.getMessage());
                   }
                   return Behaviors.same();
                 }));

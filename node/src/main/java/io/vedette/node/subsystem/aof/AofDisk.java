@@ -6,6 +6,13 @@ package io.vedette.node.subsystem.aof;
  */
 public interface AofDisk {
   /**
+   * Records the files that the start has found, before the first task. Blocks.
+   *
+   * @param hasReadFiles whether the start has read the AOF, or chosen a newer snapshot
+   */
+  default void adoptFiles(boolean hasReadFiles) {}
+
+  /**
    * Submits a task. The result goes to {@link AppendOnlyFile#done}.
    *
    * @param chain returned in the result

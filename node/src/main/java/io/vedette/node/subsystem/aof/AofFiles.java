@@ -1,6 +1,5 @@
 package io.vedette.node.subsystem.aof;
 
-import io.vedette.protocol.aof.AofException;
 import io.vedette.protocol.aof.AofFile;
 import io.vedette.protocol.aof.AofManifest;
 import io.vedette.runtime.file.DurableFile;
@@ -13,17 +12,11 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Executes {@link AofTask}s with blocking I/O in the directory of an append-only file. The manifest
@@ -31,12 +24,6 @@ import java.util.stream.Stream;
  * AofTask} allows.
  */
 final class AofFiles {
-  private static final String TEMPORARY = "temp-";
-
-  /** Matches the temporary files that name their AOF, which may be another server's. */
-  private static final Pattern NAMED_TEMPORARY =
-      Pattern.compile(TEMPORARY + "(.+)\\.(manifest|\\d+\\.base\\..*)");
-
   private final AtomicInteger actors = new AtomicInteger();
   private final Path directory;
   private final String fileName;
@@ -47,15 +34,14 @@ final class AofFiles {
   /** Empty if the files need no protection, so that they are neither locked nor checked. */
   private final Optional<AofLock> lock;
 
-  private final List<Path> unlisted = new ArrayList<>();
+  private final List<FileStamp> unlisted = new ArrayList<>();
   private final AtomicLong fsyncs = new AtomicLong();
   private final AtomicLong writtenParts = new AtomicLong();
   private AofManifest activeManifest = AofManifest.empty();
   private IncrAofFile open;
-  private boolean seen;
 
-  /** Stays set if a preparation fails, because only an open file can be compared. */
-  private boolean hasForeignFiles;
+  /** The files besides the open one that a restart needs; none while a new chain is created. */
+  private List<AofFile> closedFiles = List.of();
 
   AofFiles(Path directory, String fileName, Optional<AofLock> lock) {
     this(
@@ -75,10 +61,19 @@ final class AofFiles {
     this.location = new OwnedDirectory(directory);
     this.inventory = new AofInventory(directory, fileName);
     this.lock = lock;
-    this.reserve = new SpaceReserve(directory.resolve(TEMPORARY + "reserve"), freeBytes, shortages);
     this.directory = directory;
+    this.reserve = new SpaceReserve(temporary("reserve"), freeBytes, shortages);
     this.fileName = fileName;
     MemberContext.current().onHalt(MemberContext.Stage.LOCKS, this::closeDescriptors);
+  }
+
+  /** See {@link AofDisk#adoptFiles}. */
+  void adopt(boolean hasReadFiles) {
+    try {
+      inventory.adopt(hasReadFiles);
+    } catch (IOException _) {
+      // The directory is missing or unreadable. Any file that appears in it is foreign.
+    }
   }
 
   /** Executes a task. Never throws, even on disk or out-of-memory errors. */
@@ -86,6 +81,7 @@ final class AofFiles {
     String failure = null;
     boolean syncFailed = false;
     boolean filesChanged = false;
+    AofManifest used = null;
     try {
       switch (task) {
         case AofTask.Write write -> write(write);
@@ -95,10 +91,10 @@ final class AofFiles {
         }
         case AofTask.Check _ -> check();
         case AofTask.Increment increment -> begin(increment);
-        case AofTask.Reopen reopen -> reopen(reopen);
+        case AofTask.Reopen reopen -> used = reopen(reopen);
         case AofTask.Install install -> install(install);
         case AofTask.Close _ -> close();
-        case AofTask.Prepare prepare -> prepare(prepare);
+        case AofTask.Prepare _ -> used = prepare();
         case AofTask.Reserve _ -> reserve.retry();
       }
     } catch (FilesChangedException | LockFile.InUseException e) {
@@ -114,7 +110,7 @@ final class AofFiles {
       failure = e.toString();
       syncFailed = true;
     }
-    AofManifest found = task instanceof AofTask.Prepare ? activeManifest : null;
+
     long fileBytes = open == null ? 0 : open.bytes();
     long syncNs = open == null || !task.syncs() ? 0 : open.takeSyncNs();
     return new AofTaskResult(
@@ -125,7 +121,7 @@ final class AofFiles {
         filesChanged,
         syncNs,
         fileBytes,
-        found,
+        used,
         reserve.shortage());
   }
 
@@ -159,8 +155,8 @@ final class AofFiles {
   }
 
   /** Returns and clears the list of obsolete files to delete. */
-  List<Path> takeUnlisted() {
-    List<Path> taken = List.copyOf(unlisted);
+  List<FileStamp> takeUnlisted() {
+    List<FileStamp> taken = List.copyOf(unlisted);
     unlisted.clear();
     return taken;
   }
@@ -199,23 +195,26 @@ final class AofFiles {
     if (lock.isEmpty()) {
       return;
     }
-    List<Path> changed = changedFiles();
-    if (!changed.isEmpty()) {
-      throw new FilesChangedException(Files.exists(directory) ? changed.getFirst() : directory);
+    // A rewrite that failed after its manifest was renamed has listed the open file as closed.
+    inventory.requireUnchanged(closedFiles.stream().filter(file -> !isOpen(file)).toList());
+    if (open != null && !isOpenFileIntact()) {
+      throw new FilesChangedException(open.path());
     }
     lock.get().acquire();
   }
 
-  private List<Path> changedFiles() {
-    List<Path> changed = inventory.changedFiles();
-    if (open != null) {
-      // A rewrite that failed after its manifest was renamed has recorded this file as closed.
-      changed.remove(open.path());
-      if (!isOpenFileLinked() || open.isOverwritten()) {
-        changed.add(open.path());
-      }
+  private boolean isOpen(AofFile file) {
+    return open != null && open.path().equals(directory.resolve(file.name()));
+  }
+
+  private boolean isOpenFileIntact() {
+    return isOpenFileLinked() && !open.isOverwritten();
+  }
+
+  private void recordOpenFile() throws IOException {
+    if (open != null && isOpenFileIntact()) {
+      inventory.add(List.of(open.path().getFileName().toString()));
     }
-    return changed;
   }
 
   private void begin(AofTask.Increment task) throws IOException {
@@ -223,18 +222,18 @@ final class AofFiles {
     if (task.listed() && open != null) {
       open.complete();
     }
-    Path path = directory.resolve(task.manifest().lastIncrement().orElseThrow().name());
-    IncrAofFile next = IncrAofFile.create(path, task.head(), fsyncs::incrementAndGet);
+    recordOpenFile();
+    String name = task.manifest().lastIncrement().orElseThrow().name();
+    IncrAofFile next =
+        IncrAofFile.create(directory.resolve(name), task.head(), fsyncs::incrementAndGet);
     try {
+      inventory.add(List.of(name));
       syncDirectory();
       if (task.listed()) {
         commitManifest(task.manifest());
       }
     } catch (IOException e) {
       next.close();
-      if (!activeManifest.equals(task.manifest())) {
-        Files.deleteIfExists(path);
-      }
       throw e;
     }
     closeOpen();
@@ -242,30 +241,39 @@ final class AofFiles {
     reserve.open();
   }
 
-  private void reopen(AofTask.Reopen task) throws IOException {
-    activeManifest = task.manifest();
-    inventory.adopt(closedFiles(activeManifest));
-    sweep();
+  private AofManifest reopen(AofTask.Reopen task) throws IOException {
+    activate(task.manifest());
     Path path = directory.resolve(task.manifest().lastIncrement().orElseThrow().name());
     use(IncrAofFile.reopen(path, task.validBytes(), task.offset(), fsyncs::incrementAndGet));
     open.sync();
+    // The previous process may have crashed before its manifest was durable.
+    syncDirectory();
+    unlisted.addAll(inventory.obsoleteFiles(activeManifest));
+    inventory.findForeignFiles(activeManifest).move();
     reserve.open();
+    return inventory.usedSequences();
   }
 
   private void install(AofTask.Install task) throws IOException {
     open.sync();
     check();
+    String base = task.manifest().base().orElseThrow().name();
+    Files.move(temporary(base), directory.resolve(base));
+    inventory.add(List.of(base));
+    syncDirectory();
+    ForeignAofFiles foreign = inventory.findForeignFiles(task.manifest());
+    foreign.copyManifest();
     commitManifest(task.manifest());
-    activeManifest = task.manifest().withoutHistory();
-    sweep();
+    unlisted.addAll(inventory.obsoleteFiles(activeManifest));
+    foreign.move();
   }
 
   private void close() throws IOException {
     try {
       if (open != null) {
         open.complete();
+        recordOpenFile();
         check();
-        inventory.adopt(activeManifest.toLoad());
       }
     } finally {
       closeDescriptors();
@@ -288,54 +296,26 @@ final class AofFiles {
     reserve.close();
   }
 
-  private void prepare(AofTask.Prepare task) throws IOException {
-    Path manifest = directory.resolve(AofManifest.fileName(fileName));
+  /** Changes no file that a restart would load. */
+  private AofManifest prepare() throws IOException {
     try {
-      hasForeignFiles |= Files.isDirectory(directory) && findsForeignFiles(manifest, task);
+      recordOpenFile();
     } finally {
-      closeOpen();
-      reserve.close();
+      closeDescriptors();
     }
+    closedFiles = List.of();
     location.create();
     if (lock.isPresent()) {
       lock.get().acquire();
     }
-    if (hasForeignFiles) {
-      List<Path> files = new ArrayList<>(managedFiles(false));
-      // An AOF from before Redis 7 keeps its name as the base.
-      files.add(directory.resolve(fileName));
-      inventory.setAside(files);
-      hasForeignFiles = false;
+    inventory.reload();
+    List<FileStamp> obsolete = inventory.obsoleteFiles(activeManifest);
+    if (!obsolete.isEmpty()) {
+      // Until then, a power failure can bring back a manifest that needs them.
+      syncDirectory();
+      unlisted.addAll(obsolete);
     }
-    // The files of a deleted manifest stay until the new ones are complete.
-    if (!Files.notExists(manifest)) {
-      activeManifest = read(manifest);
-    }
-    inventory.adopt(activeManifest.toLoad());
-    sweep();
-  }
-
-  private boolean findsForeignFiles(Path manifest, AofTask.Prepare task) throws IOException {
-    if (!seen && !Files.exists(manifest)) {
-      // Only the manifest was deleted. An interrupted first file rarely leaves a complete base.
-      return managedFiles(false).stream()
-          .anyMatch(file -> file.getFileName().toString().contains(".base."));
-    }
-    return (seen || !task.hasReadFiles()) && changedFiles().stream().anyMatch(Files::exists);
-  }
-
-  /** Returns the files of a manifest except for the last one, which is still being written. */
-  private static List<AofFile> closedFiles(AofManifest manifest) {
-    return manifest.toLoad().subList(0, manifest.toLoad().size() - 1);
-  }
-
-  /** Reads a manifest. An unreadable one must not make its files look obsolete. */
-  private static AofManifest read(Path manifest) throws IOException {
-    try {
-      return AofManifest.parse(Files.readAllBytes(manifest));
-    } catch (AofException e) {
-      throw new IOException(e.getMessage(), e);
-    }
+    return inventory.usedSequences();
   }
 
   private void use(IncrAofFile file) {
@@ -352,48 +332,27 @@ final class AofFiles {
 
   private void commitManifest(AofManifest manifest) throws IOException {
     String name = AofManifest.fileName(fileName);
-    Path temporary = directory.resolve(TEMPORARY + name);
-    Map<Path, Long> sizes = inventory.require(closedFiles(manifest));
-    byte[] bytes = manifest.toBytes();
-    DurableFile.write(temporary, ByteBuffer.wrap(bytes));
+    byte[] bytes = inventory.withHistory(manifest).toBytes();
+    DurableFile.write(temporary(name), ByteBuffer.wrap(bytes));
     fsyncs.incrementAndGet();
-    DurableFile.rename(temporary, directory.resolve(name));
-    // Until the directory is fsynced, a crash may leave either manifest in place, so the files of
-    // both must be kept.
-    activeManifest = manifest;
-    inventory.onCommitted(bytes, sizes);
+    check();
+    DurableFile.rename(temporary(name), directory.resolve(name));
+    activate(manifest);
+    inventory.onCommitted(bytes);
     syncDirectory();
+  }
+
+  private void activate(AofManifest manifest) {
+    activeManifest = manifest;
+    closedFiles = manifest.toLoad().subList(0, manifest.toLoad().size() - 1);
+  }
+
+  private Path temporary(String name) {
+    return directory.resolve(AofFile.TEMPORARY + name);
   }
 
   private void syncDirectory() throws IOException {
     DurableFile.syncDirectory(directory);
     fsyncs.incrementAndGet();
-  }
-
-  /** Finds the AOF files that the active manifest does not list. */
-  private void sweep() throws IOException {
-    Set<String> listed = new HashSet<>();
-    activeManifest.toLoad().stream().map(AofFile::name).forEach(listed::add);
-    managedFiles(!seen).stream()
-        .filter(path -> !listed.contains(path.getFileName().toString()))
-        .forEach(unlisted::add);
-    seen = true;
-  }
-
-  private List<Path> managedFiles(boolean includesTemporary) throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .filter(path -> isManagedFile(path.getFileName().toString(), includesTemporary))
-          .toList();
-    }
-  }
-
-  private boolean isManagedFile(String name, boolean includesTemporary) {
-    if (name.startsWith(TEMPORARY)) {
-      Matcher named = NAMED_TEMPORARY.matcher(name);
-      return includesTemporary && (!named.matches() || named.group(1).equals(fileName));
-    }
-    return name.startsWith(fileName + ".")
-        && name.substring(fileName.length()).matches("\\.\\d+\\.(base|incr)\\.(rdb|aof)");
   }
 }

@@ -1,145 +1,184 @@
 package io.vedette.node.subsystem.aof;
 
+import io.vedette.protocol.aof.AofException;
 import io.vedette.protocol.aof.AofFile;
 import io.vedette.protocol.aof.AofManifest;
 import io.vedette.runtime.file.DurableFile;
-import io.vedette.runtime.file.FileErrors;
-import io.vedette.runtime.file.KeptFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Remembers the files that this process has loaded or written in the AOF's directory, to find out
- * whether a restart would still find them, and which files are foreign. Names are never reused and
- * files only grow, so the size identifies a closed file. Blocking; confined to the fsync thread.
+ * Remembers which files in the AOF's directory this process has loaded or written. Only those may
+ * be deleted; any other data file is foreign. Blocking; confined to the fsync thread.
  */
 final class AofInventory {
-  private static final Logger LOG = LoggerFactory.getLogger("Server");
-
   private final Path directory;
   private final Path manifest;
+  private final String fileName;
+  private final Map<String, FileStamp> own = new TreeMap<>();
 
-  /** Null while there is no manifest. */
+  /** The manifest on disk; null if there is none. */
   private byte[] manifestBytes;
 
-  private Map<Path, Long> closedSizes = Map.of();
-
-  /** Where a failed {@link #setAside} continues; otherwise null. */
-  private Path kept;
+  private boolean isManifestOwn;
 
   AofInventory(Path directory, String fileName) {
     this.directory = directory;
     this.manifest = directory.resolve(AofManifest.fileName(fileName));
+    this.fileName = fileName;
   }
 
-  /** Records the manifest that is on disk, if any, and those of these files that exist. */
-  void adopt(List<AofFile> closed) throws IOException {
-    manifestBytes = readManifest();
-    closedSizes = sizes(closed);
-  }
-
-  /** Returns the sizes of files that a new manifest lists, all of which must exist. */
-  Map<Path, Long> require(List<AofFile> closed) throws IOException {
-    Map<Path, Long> sizes = sizes(closed);
-    for (AofFile file : closed) {
-      if (!sizes.containsKey(directory.resolve(file.name()))) {
-        throw new FilesChangedException(directory.resolve(file.name()));
-      }
+  /** Takes over a predecessor's leftovers, and its AOF if the start has read or superseded it. */
+  void adopt(boolean hasReadFiles) throws IOException {
+    reload();
+    AofManifest found = onDisk();
+    isManifestOwn = hasReadFiles && !found.toLoad().isEmpty();
+    // An interrupted first AOF has no base, so a base means that its manifest was deleted.
+    boolean hasBase = dataFiles().stream().anyMatch(file -> file.kind() == AofFile.Kind.BASE);
+    if (isManifestOwn || manifestBytes == null && !hasBase) {
+      // A manifest is numbered after the foreign files that were present, so those are left out.
+      Stream<AofFile> unfinished = dataFiles().stream().filter(found::precedes);
+      add(names(Stream.concat(unfinished, found.history().stream()).toList()));
+      add(names(found.toLoad()));
     }
-    return sizes;
+    add(list().stream().filter(name -> AofFile.isTemporary(name, fileName)).toList());
   }
 
-  /** Records a manifest that this process has installed, with the result of {@link #require}. */
-  void onCommitted(byte[] bytes, Map<Path, Long> sizes) {
+  /** Records closed files as this process's own, if they exist. */
+  void add(List<String> names) throws IOException {
+    for (String name : names) {
+      FileStamp stamp = FileStamp.of(directory.resolve(name));
+      own.compute(name, (_, _) -> stamp);
+    }
+  }
+
+  /** Records a manifest that this process has installed. */
+  void onCommitted(byte[] bytes) {
     manifestBytes = bytes;
-    closedSizes = sizes;
+    isManifestOwn = true;
   }
 
-  private Map<Path, Long> sizes(List<AofFile> files) throws IOException {
-    Map<Path, Long> sizes = new LinkedHashMap<>();
-    for (AofFile file : files) {
-      Path path = directory.resolve(file.name());
-      if (!Files.notExists(path)) {
-        sizes.put(path, Files.size(path));
-      }
-    }
-    return sizes;
+  /** Accepts the manifest on disk as the one that a new chain is going to replace. */
+  void reload() throws IOException {
+    byte[] found = DurableFile.readIfPresent(manifest);
+    isManifestOwn &= Arrays.equals(found, manifestBytes);
+    manifestBytes = found;
   }
 
-  private byte[] readManifest() throws IOException {
+  /** Fails if the manifest, or one of these closed files, is missing or different. */
+  void requireUnchanged(List<AofFile> closed) throws FilesChangedException {
+    Path file = manifest;
     try {
-      return Files.readAllBytes(manifest);
-    } catch (NoSuchFileException _) {
-      return null;
-    }
-  }
-
-  /** Returns the recorded files that are missing or different, and a manifest that has appeared. */
-  List<Path> changedFiles() {
-    List<Path> changed = new ArrayList<>();
-    for (Path file : Stream.concat(Stream.of(manifest), closedSizes.keySet().stream()).toList()) {
-      if (hasChanged(file)) {
-        changed.add(file);
+      boolean isSame = Arrays.equals(DurableFile.readIfPresent(manifest), manifestBytes);
+      for (int i = 0; isSame && i < closed.size(); i++) {
+        file = directory.resolve(closed.get(i).name());
+        isSame = isOwn(closed.get(i).name());
       }
-    }
-    return changed;
-  }
-
-  private boolean hasChanged(Path file) {
-    try {
-      return file.equals(manifest)
-          ? !Arrays.equals(readManifest(), manifestBytes)
-          : Files.size(file) != closedSizes.get(file);
-    } catch (NoSuchFileException | AccessDeniedException _) {
-      return true;
+      if (isSame) {
+        return;
+      }
+    } catch (AccessDeniedException _) {
+      // Another user has replaced the file.
     } catch (IOException _) {
       // An error such as a lack of file descriptors says nothing about the file.
-      return false;
+      return;
+    }
+    throw new FilesChangedException(Files.exists(directory) ? file : directory);
+  }
+
+  /** Returns an empty manifest whose next files get names that nothing in the directory uses. */
+  AofManifest usedSequences() throws IOException {
+    return AofManifest.empty().after(dataFiles()).after(temporaryBases()).after(onDisk().toLoad());
+  }
+
+  /** Returns this process's files that neither this manifest nor the one on disk needs. */
+  List<FileStamp> obsoleteFiles(AofManifest active) throws IOException {
+    add(names(temporaryBases()));
+    List<String> obsolete = new ArrayList<>(unlisted(active));
+    obsolete.removeAll(names(onDisk().toLoad()));
+    return obsolete.stream().map(own::get).toList();
+  }
+
+  /** Lists the files that a manifest makes obsolete in it, so that a restart deletes them too. */
+  AofManifest withHistory(AofManifest next) throws IOException {
+    return next.withHistory(parse(unlisted(next), fileName));
+  }
+
+  private List<String> unlisted(AofManifest next) throws IOException {
+    for (String name : List.copyOf(own.keySet())) {
+      if (!isOwn(name)) {
+        own.remove(name);
+      }
+    }
+    return own.keySet().stream().filter(name -> !names(next.toLoad()).contains(name)).toList();
+  }
+
+  /**
+   * Finds the foreign files before {@code next} replaces the manifest on disk. If that manifest or
+   * one of its files is foreign, all of them are, so that they can still be loaded together.
+   */
+  ForeignAofFiles findForeignFiles(AofManifest next) throws IOException {
+    List<String> named = new ArrayList<>(names(onDisk().toLoad()));
+    named.removeAll(names(next.toLoad()));
+    boolean isMixed = manifestBytes != null && !(isManifestOwn && foreign(named).isEmpty());
+    if (isMixed) {
+      named.forEach(own::remove);
+    }
+    List<String> all = new ArrayList<>(named);
+    all.addAll(names(dataFiles()));
+    all.removeAll(names(next.toLoad()));
+    return new ForeignAofFiles(manifest, isMixed ? manifestBytes : null, foreign(all));
+  }
+
+  private List<String> foreign(List<String> names) throws IOException {
+    List<String> foreign = new ArrayList<>();
+    for (String name : names.stream().distinct().toList()) {
+      if (!isOwn(name) && Files.exists(directory.resolve(name))) {
+        foreign.add(name);
+      }
+    }
+    return foreign;
+  }
+
+  private boolean isOwn(String name) throws IOException {
+    return own.containsKey(name) && own.get(name).equals(FileStamp.of(directory.resolve(name)));
+  }
+
+  private AofManifest onDisk() {
+    try {
+      return manifestBytes == null ? AofManifest.empty() : AofManifest.parse(manifestBytes);
+    } catch (AofException _) {
+      return AofManifest.empty();
     }
   }
 
-  /** Moves the manifest and these files to a new directory, where a server can load them. */
-  void setAside(List<Path> files) throws IOException {
-    // The manifest goes first, so that a partly moved set of files does not fail the next start.
-    List<Path> present =
-        Stream.concat(Stream.of(manifest), files.stream()).filter(Files::exists).toList();
-    if (present.isEmpty()) {
-      return;
+  private List<AofFile> dataFiles() throws IOException {
+    return parse(list(), fileName);
+  }
+
+  private List<AofFile> temporaryBases() throws IOException {
+    return parse(list(), AofFile.TEMPORARY + fileName);
+  }
+
+  private static List<AofFile> parse(List<String> names, String prefix) {
+    return names.stream().flatMap(name -> AofFile.parse(name, prefix).stream()).toList();
+  }
+
+  private List<String> list() throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.map(file -> file.getFileName().toString()).toList();
     }
-    kept = Files.createDirectories(kept == null ? KeptFiles.nextName(directory) : kept);
-    try {
-      for (Path file : present) {
-        Files.move(file, kept.resolve(file.getFileName()));
-      }
-    } catch (IOException e) {
-      throw new IOException(
-          "cannot move the foreign files in "
-              + directory
-              + " ("
-              + FileErrors.reason(e)
-              + "); rename that directory",
-          e);
-    }
-    DurableFile.syncDirectory(kept);
-    DurableFile.syncDirectory(kept.getParent());
-    LOG.warn(
-        "{} had files that this process has not loaded. They are kept in {}; delete that directory"
-            + " when you no longer need them. To load them in a standalone server, stop it, put that"
-            + " directory in the place of {}, and start it with 'appendonly yes'.",
-        directory,
-        kept,
-        directory.getFileName());
-    kept = null;
+  }
+
+  private static List<String> names(List<AofFile> files) {
+    return files.stream().map(AofFile::name).toList();
   }
 }

@@ -84,6 +84,9 @@ final class AofLifecycle {
   /** Whether a complete file went missing, and the new one is not complete yet. */
   private boolean isRestoring;
 
+  /** Which file was deleted, renamed or replaced, until a new AOF is complete; otherwise null. */
+  private String unrepairedChange;
+
   /** The latest history that the file does not have yet, or null. */
   private AofAnnotation.History unwrittenHistory;
 
@@ -164,7 +167,7 @@ final class AofLifecycle {
           case ON, FRESH, ENDING -> false;
         };
     if (fresh && !prepared) {
-      return new AofTask.Prepare(settings.hasReadFiles);
+      return new AofTask.Prepare();
     }
     if (fresh) {
       startNewAof(nowNs);
@@ -270,7 +273,14 @@ final class AofLifecycle {
   }
 
   /** Replaces a file whose contents can no longer be trusted. */
-  void fileLost(String reason) {
+  void fileLost(String cause) {
+    String reason =
+        unrepairedChange == null
+            ? cause
+            : unrepairedChange
+                + ", and cannot be written again. A restart loses data until that is fixed, so fetch"
+                + " the data first with 'redis-cli --rdb FILE'. The cause: "
+                + cause;
     listener.warn("Discarding the append only file and creating a new one: " + reason);
     transitionTo(State.LOST);
     errorState.fileLost(reason, context.nowNs());
@@ -282,6 +292,7 @@ final class AofLifecycle {
    * writes are served from memory meanwhile, unless they wait for an fsync.
    */
   void filesChanged(String reason) {
+    unrepairedChange = reason;
     listener.warn(reason + ". Rewriting the append only file from memory.");
     storedOffset = log.offset();
     durableOffset = Durability.NOTHING;
@@ -353,9 +364,9 @@ final class AofLifecycle {
   // ---- disk results
 
   /** Called when the directory has been prepared. */
-  void prepared(AofManifest activeManifest) {
+  void prepared(AofManifest usedSequences) {
     prepared = true;
-    chain.skipTo(activeManifest);
+    chain.skipTo(usedSequences);
   }
 
   /**
@@ -528,6 +539,7 @@ final class AofLifecycle {
     boolean isCreating = next == State.FRESH || next == State.MISSING;
     isReplacing = next == State.REPLACED || isReplacing && isCreating;
     isRestoring = (wasOn || isRestoring) && isCreating;
+    unrepairedChange = next == State.ON || next == State.OFF ? null : unrepairedChange;
     if (isOn() != wasOn) {
       // Whatever came before may have been acknowledged from memory.
       storedOffset = isOn() ? log.offset() : storedOffset;

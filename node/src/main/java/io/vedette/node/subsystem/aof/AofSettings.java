@@ -31,9 +31,6 @@ public final class AofSettings {
    */
   boolean refusesWhileHung;
 
-  /** See {@link AofTask.Prepare#hasReadFiles}. */
-  boolean hasReadFiles;
-
   /** {@code no-appendfsync-on-rewrite}: suspends the fsync policy during a snapshot. */
   public boolean skipsFsyncWhileSaving;
 

@@ -37,6 +37,8 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   private final WriteStream stream;
   private final FileSnapshots snapshots;
   private final AofSettings own;
+  private final boolean isMember;
+  private final AofDisk disk;
   private final AppendOnlyFile aof;
   private final Optional<AofLock> lock;
   private FsyncPolicy configured;
@@ -63,12 +65,12 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
             place.directory().resolve(copy.settings().get(AofDirectives.APPENDDIRNAME)),
             copy.settings().get(AofDirectives.APPENDFILENAME));
     own.refusesWhileHung = place.isMember();
-    own.hasReadFiles = place.isMember();
+    this.isMember = place.isMember();
     this.lock =
         guardsFiles
             ? Optional.of(new AofLock(own.directory, own.fileName, place.port()))
             : Optional.empty();
-    AofDisk disk = files.orElseGet(this::disk);
+    this.disk = files.orElseGet(this::disk);
     this.aof =
         new AppendOnlyFile(
             own,
@@ -158,6 +160,10 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
 
   @Override
   public void retire() {
+    if (isMember && aof.isManifestCommitted() && aof.durableOffset() >= stream.writtenOffset()) {
+      new AofAtShutdown(stream.identity().epoch(), stream.writtenOffset(), stream.offset())
+          .write(own.directory);
+    }
     lock.ifPresent(AofLock::close);
   }
 
@@ -165,8 +171,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   @Override
   public void onStart(Optional<RecoveredState> data) {
     RecoveredAof read = data.flatMap(RecoveredState::aof).orElse(null);
-    own.hasReadFiles =
-        own.hasReadFiles || read != null || data.filter(this::supersedesAof).isPresent();
+    disk.adoptFiles(isMember || read != null || data.filter(this::supersedesAof).isPresent());
     if (read != null && read.manifest().lastIncrement().isPresent()) {
       aof.resume(
           read.manifest(),

@@ -82,8 +82,8 @@ public sealed interface AofTask {
   record Reopen(AofManifest manifest, long validBytes, long offset) implements AofTask {}
 
   /**
-   * Fsyncs the open incremental file and installs a manifest. Obsolete files are deleted in the
-   * background.
+   * Fsyncs the open incremental file, gives the temporary base its name, and installs a manifest.
+   * Then it moves foreign files away, and deletes obsolete ones in the background.
    *
    * @param offset the replication offset written so far
    */
@@ -97,14 +97,10 @@ public sealed interface AofTask {
   record Close(long offset) implements AofTask {}
 
   /**
-   * Closes any open file without writing to it, creates the directory, moves foreign files away,
-   * and deletes in the background the files that no manifest lists. The result describes the
-   * directory's contents.
-   *
-   * @param hasReadFiles whether the start has read the AOF that it found, or chosen a newer
-   *     snapshot
+   * Closes any open file without writing to it, creates the directory for a new chain, and deletes
+   * this process's obsolete files in the background.
    */
-  record Prepare(boolean hasReadFiles) implements AofTask {}
+  record Prepare() implements AofTask {}
 
   /**
    * Checks that a restart would find the files. It bypasses {@link AofTaskScheduler}, and never

@@ -12,7 +12,8 @@ import io.vedette.protocol.aof.AofManifest;
  * @param filesChanged whether the failure is that files were deleted, renamed or replaced
  * @param syncNs the time spent in fsyncs of the open incremental file; 0 if there was none
  * @param fileBytes the size of the open incremental file
- * @param activeManifest the manifest on disk after {@link AofTask.Prepare}; otherwise null
+ * @param usedSequences has the highest sequence numbers in the directory, after {@link
+ *     AofTask.Prepare} and {@link AofTask.Reopen}; otherwise null
  * @param spaceShortage the error that keeps space from being reserved for further writes, or null
  */
 public record AofTaskResult(
@@ -23,7 +24,7 @@ public record AofTaskResult(
     boolean filesChanged,
     long syncNs,
     long fileBytes,
-    AofManifest activeManifest,
+    AofManifest usedSequences,
     String spaceShortage)
     implements AofMessage {
   boolean succeeded() {

@@ -219,10 +219,11 @@ final class AofTaskScheduler {
           failed(failure);
       case AofTask.Sync sync -> lifecycle.onSynced(sync.offset());
       case AofTask.Reopen reopen -> {
+        lifecycle.chain().skipTo(done.usedSequences());
         lifecycle.chain().grown(done.fileBytes());
         lifecycle.onSynced(reopen.offset());
       }
-      case AofTask.Prepare _ -> lifecycle.prepared(done.activeManifest());
+      case AofTask.Prepare _ -> lifecycle.prepared(done.usedSequences());
       case AofTask.Reserve _, AofTask.Check _ -> {}
     }
   }

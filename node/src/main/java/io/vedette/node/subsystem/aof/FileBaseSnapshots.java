@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.aof;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.subsystem.snapshot.FileSnapshots;
 import io.vedette.node.subsystem.snapshot.SnapshotTarget;
+import io.vedette.protocol.aof.AofFile;
 import java.nio.file.Path;
 
 /**
@@ -32,7 +33,7 @@ final class FileBaseSnapshots implements BaseSnapshots {
     long number = lastSnapshot + 1;
     boolean begun =
         snapshots.begin(
-            new SnapshotTarget(directory.resolve(file), true),
+            new SnapshotTarget(directory.resolve(AofFile.TEMPORARY + file), true),
             stream.identity(),
             new FileSnapshots.Listener() {
               @Override

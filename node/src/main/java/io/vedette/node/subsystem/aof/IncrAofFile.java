@@ -8,6 +8,7 @@ import io.vedette.runtime.file.FileKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -66,11 +67,7 @@ final class IncrAofFile {
       throws IOException {
     FileChannel channel =
         FileChannel.open(
-            path,
-            StandardOpenOption.READ,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING);
+            path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
     try {
       // The stream may not select its database again, so start the file with a SELECT, placed just
       // before the start offset.
@@ -85,6 +82,7 @@ final class IncrAofFile {
       return file;
     } catch (IOException e) {
       channel.close();
+      Files.deleteIfExists(path);
       throw e;
     }
   }
@@ -284,7 +282,9 @@ final class IncrAofFile {
     long bytes = wholeBytes;
     try {
       long tail = tailBefore(bytes);
-      if (tailBefore(checkedBytes) != checkedTail || channel.size() < bytes) {
+      // No block starts with zeros, but the gap after a copy from an idle period does.
+      boolean hasGap = bytes > checkedBytes && tailBefore(checkedBytes + Long.BYTES) == 0;
+      if (hasGap || tailBefore(checkedBytes) != checkedTail || channel.size() < bytes) {
         return true;
       }
       checkedBytes = bytes;

@@ -16,7 +16,6 @@ import java.util.Optional;
  * I/O.
  */
 final class AofManifestFile {
-  private static final String TEMPORARY = "temp-";
 
   private AofManifestFile() {}
 
@@ -62,7 +61,7 @@ final class AofManifestFile {
   private static AofManifest takeOver(AofLocation place) throws IOException {
     Files.createDirectories(place.directory());
     AofManifest manifest = AofManifest.ofSingleFile(place.fileName());
-    Path temporary = place.directory().resolve(TEMPORARY + place.manifest().getFileName());
+    Path temporary = place.directory().resolve(AofFile.TEMPORARY + place.manifest().getFileName());
     DurableFile.replace(place.manifest(), temporary, ByteBuffer.wrap(manifest.toBytes()));
     DurableFile.install(place.singleFile(), place.directory().resolve(place.fileName()));
     return manifest;

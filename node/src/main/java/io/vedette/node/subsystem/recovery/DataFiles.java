@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.recovery;
 
 import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
+import io.vedette.runtime.file.KeptFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -40,7 +41,17 @@ public record DataFiles(
 
   /** Whether there is anything to load. Accesses the disk. */
   public boolean exist() {
-    return hasAof() || readsSnapshot() && mayExist(rdb);
+    return hasAof() || readsSnapshot() && mayExist(rdb) || keptInPlaceOfAof().isPresent();
+  }
+
+  /** Returns the newest AOF that was set aside, if the AOF's directory is left without one. */
+  Optional<Path> keptInPlaceOfAof() {
+    return aof.filter(place -> !hasAof() && Files.exists(place.directory()))
+        .flatMap(
+            place ->
+                KeptFiles.existing(place.directory())
+                    .filter(kept -> Files.exists(kept.resolve(place.manifest().getFileName())))
+                    .reduce((_, newer) -> newer));
   }
 
   /** Returns the snapshot or the AOF directory, whichever this data was loaded from. */

@@ -2,10 +2,16 @@ package io.vedette.node.subsystem.recovery;
 
 import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.execution.AofReplayer;
+import io.vedette.node.subsystem.aof.AofAtShutdown;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.protocol.aof.AofManifest;
+import io.vedette.runtime.file.DurableFile;
+import io.vedette.runtime.file.FileErrors;
+import io.vedette.runtime.file.KeptFiles;
 import io.vedette.store.keyspace.ExpiryPolicy;
 import io.vedette.store.keyspace.Keyspace;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
@@ -34,7 +40,11 @@ public final class DataLoader {
         RecoveredState recovered =
             new AofLoader(place, manifest.get(), keyspace, executor, observer).load();
         keyspace.dropped().flush();
-        if (!isBehindSnapshot(recovered)) {
+        Optional<SnapshotPosition> newer = newerSnapshot(recovered);
+        if (newer.isEmpty() || isTruncated(place, recovered, newer.get())) {
+          if (newer.isPresent()) {
+            keepSnapshot();
+          }
           return files.continuesAof() ? recovered : recovered.withoutAof();
         }
         observer.warning(
@@ -42,9 +52,19 @@ public final class DataLoader {
         keyspace = emptyKeyspace();
       }
     }
-    return files.readsSnapshot() && DataFiles.mayExist(files.rdb())
-        ? snapshot(keyspace)
-        : nothing(keyspace);
+    if (files.readsSnapshot() && DataFiles.mayExist(files.rdb())) {
+      return snapshot(keyspace);
+    }
+    Optional<Path> kept = files.keptInPlaceOfAof();
+    if (kept.isPresent()) {
+      throw LoadException.damaged(
+          files.aof().orElseThrow().directory(),
+          "it has no manifest, but "
+              + kept.get()
+              + " has one. To load those files, put that directory in its place. To start empty,"
+              + " delete one of the two directories");
+    }
+    return nothing(keyspace);
   }
 
   private Keyspace emptyKeyspace() {
@@ -55,12 +75,35 @@ public final class DataLoader {
     return keyspace;
   }
 
-  private boolean isBehindSnapshot(RecoveredState recovered) {
+  private Optional<SnapshotPosition> newerSnapshot(RecoveredState aof) {
     DataFiles files = request.files();
     return files.snapshotWithoutAof()
-        && SnapshotPosition.of(files.rdb(), emptyKeyspace())
-            .filter(place -> place.isAheadOf(recovered))
-            .isPresent();
+        ? SnapshotPosition.of(files.rdb(), emptyKeyspace())
+            .filter(place -> place.isAheadOf(aof.epoch(), aof.history().offsetBytes()))
+        : Optional.empty();
+  }
+
+  /** Whether the AOF had all of the snapshot's writes at a clean shutdown, and has fewer now. */
+  private static boolean isTruncated(AofLocation place, RecoveredState aof, SnapshotPosition rdb) {
+    return AofAtShutdown.read(place.directory())
+        .filter(end -> !rdb.isAheadOf(end.epoch(), end.offset()))
+        .filter(end -> aof.history().offsetBytes() < end.writtenOffset())
+        .isPresent();
+  }
+
+  /** Moves the snapshot away, or a later start would bring the truncated commands back. */
+  private void keepSnapshot() throws LoadException {
+    Path rdb = request.files().rdb();
+    Path kept = KeptFiles.nextName(rdb);
+    try {
+      DurableFile.install(rdb, kept);
+    } catch (IOException e) {
+      throw new LoadException(rdb, "it cannot be renamed to " + kept + ": " + FileErrors.reason(e));
+    }
+    observer.warning(
+        "The append only file has been truncated since the last shutdown, and is loaded instead of"
+            + " the newer snapshot, which is kept as "
+            + kept);
   }
 
   private RecoveredState snapshot(Keyspace keyspace) throws LoadException {

@@ -1,6 +1,5 @@
 package io.vedette.node.subsystem.recovery;
 
-import io.vedette.node.engine.RecoveredState;
 import io.vedette.protocol.rdb.RdbReader;
 import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.store.keyspace.Keyspace;
@@ -45,10 +44,8 @@ record SnapshotPosition(long epoch, long offsetBytes) {
         : Optional.empty();
   }
 
-  /** Whether the snapshot has more than what was recovered. */
-  boolean isAheadOf(RecoveredState recovered) {
-    return epoch != recovered.epoch()
-        ? epoch > recovered.epoch()
-        : offsetBytes > recovered.history().offsetBytes();
+  /** Whether the snapshot has more than the data at that position. */
+  boolean isAheadOf(long otherEpoch, long otherOffset) {
+    return epoch != otherEpoch ? epoch > otherEpoch : offsetBytes > otherOffset;
   }
 }

@@ -83,7 +83,7 @@ public final class KnownSnapshots {
 
   private static void write(Path snapshot, List<String> identities) throws IOException {
     Path record = recordOf(snapshot);
-    Path temporary = TemporaryFiles.nextSiblingPath(record, false);
+    Path temporary = TemporaryFiles.nextSiblingPath(record);
     byte[] text = (String.join("\n", identities) + "\n").getBytes(ISO_8859_1);
     try {
       DurableFile.replace(record, temporary, ByteBuffer.wrap(text));

@@ -3,7 +3,6 @@ package io.vedette.node.subsystem.snapshot;
 import io.vedette.protocol.rdb.RdbDraft;
 import io.vedette.protocol.rdb.RdbFinisher;
 import io.vedette.runtime.file.DiskStep;
-import io.vedette.runtime.file.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -89,9 +88,7 @@ final class SnapshotFileWriter {
     }
     channel.force(true);
     channel.close();
-    if (target.aofBase()) {
-      DurableFile.install(temporary, target.path());
-    } else {
+    if (!target.aofBase()) {
       KnownSnapshots.install(temporary, target.path());
     }
     return bytes;

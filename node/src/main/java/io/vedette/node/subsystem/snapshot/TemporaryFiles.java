@@ -17,14 +17,10 @@ public final class TemporaryFiles {
 
   private TemporaryFiles() {}
 
-  /**
-   * Returns a temporary path, unique within this process, in the target's directory. That of an
-   * AOF's base names the AOF, because several servers can share its directory.
-   */
-  static Path nextSiblingPath(Path target, boolean isAofBase) {
-    String prefix = isAofBase ? "temp-" + target.getFileName() + "-" : "temp-";
+  /** Returns a temporary path, unique within this process, in the target's directory. */
+  static Path nextSiblingPath(Path target) {
     long pid = ProcessHandle.current().pid();
-    return target.resolveSibling(prefix + pid + "-" + NEXT.incrementAndGet() + ".rdb");
+    return target.resolveSibling("temp-" + pid + "-" + NEXT.incrementAndGet() + ".rdb");
   }
 
   /**

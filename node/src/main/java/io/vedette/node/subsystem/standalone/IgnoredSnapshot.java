@@ -10,11 +10,10 @@ import io.vedette.runtime.file.FileErrors;
 import io.vedette.runtime.file.KeptFiles;
 import io.vedette.store.keyspace.Keyspace;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,10 +67,9 @@ final class IgnoredSnapshot {
   }
 
   private static Path link(Path snapshot) throws IOException {
-    for (Path earlier : KeptFiles.names(snapshot).takeWhile(Files::exists).toList()) {
-      if (Files.mismatch(earlier, snapshot) < 0) {
-        return earlier;
-      }
+    Optional<Path> earlier = KeptFiles.findCopy(snapshot);
+    if (earlier.isPresent()) {
+      return earlier.get();
     }
     Path kept = KeptFiles.nextName(snapshot);
     try {
@@ -86,12 +84,9 @@ final class IgnoredSnapshot {
 
   private static void copyOrRename(Path snapshot, Path kept) throws IOException {
     try {
-      Files.copy(snapshot, kept);
-      try (FileChannel copy = FileChannel.open(kept)) {
-        copy.force(true);
-      }
+      KeptFiles.copy(snapshot, kept);
     } catch (IOException _) {
-      Files.move(snapshot, kept, StandardCopyOption.REPLACE_EXISTING);
+      Files.move(snapshot, kept);
     }
   }
 }

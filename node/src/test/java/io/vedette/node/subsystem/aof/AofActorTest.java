@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,15 +51,16 @@ class AofActorTest {
     Files.write(old, new byte[FILE_BYTES]);
     Path backup = Files.createLink(directory.resolve("backup"), old);
     TestProbe<AofTaskResult> shard = kit.createTestProbe(AofTaskResult.class);
+    AofFiles files = new AofFiles(directory, NAME, Optional.empty());
+    files.adopt(true);
     try (InputStream reader = Files.newInputStream(old)) {
       assertThat(reader.read()).isZero();
       kit.spawn(
               AofActor.create(
-                  new TimedAofFiles(
-                      new AofFiles(directory, NAME, Optional.empty()), new LoopWritePolicy()),
+                  new TimedAofFiles(files, new LoopWritePolicy()),
                   shard.getRef()::tell,
                   new DiskWait()))
-          .tell(new AofActor.Work(1, new AofTask.Prepare(true), false));
+          .tell(new AofActor.Work(1, new AofTask.Prepare(), false));
       assertThat(shard.receiveMessage().failure()).isNull();
       await().atMost(TIMEOUT).until(() -> !Files.exists(old));
       assertThat(reader.readAllBytes()).hasSize(FILE_BYTES - 1);
@@ -77,10 +79,10 @@ class AofActorTest {
                     new AofFiles(obstacle, NAME, Optional.empty()), new LoopWritePolicy()),
                 shard.getRef()::tell,
                 new DiskWait()));
-    actor.tell(new AofActor.Work(1, new AofTask.Prepare(true), false));
+    actor.tell(new AofActor.Work(1, new AofTask.Prepare(), false));
     assertThat(shard.receiveMessage().failure()).contains("appendonlydir");
     Files.delete(obstacle);
-    actor.tell(new AofActor.Work(2, new AofTask.Prepare(true), false));
+    actor.tell(new AofActor.Work(2, new AofTask.Prepare(), false));
     assertThat(shard.receiveMessage().failure()).isNull();
   }
 
@@ -110,14 +112,20 @@ class AofActorTest {
   }
 
   @Test
-  void cleanupContinuesAfterAFailedDeletion() throws IOException {
+  void cleanupSparesAReplacedFileAndContinuesAfterAFailure() throws IOException {
     Path notEmpty = Files.createDirectories(directory.resolve("a/b")).getParent();
     Path file = Files.createFile(directory.resolve("file"));
-    ActorRef<Path> cleanup = kit.spawn(AofCleanupActor.create());
-    cleanup.tell(notEmpty);
-    cleanup.tell(file);
+    ActorRef<FileStamp> cleanup = kit.spawn(AofCleanupActor.create());
+    Path replaced = Files.createFile(directory.resolve("replaced"));
+    FileStamp before = FileStamp.of(replaced);
+    Files.move(
+        Files.createFile(directory.resolve("new")), replaced, StandardCopyOption.REPLACE_EXISTING);
+    cleanup.tell(before);
+    cleanup.tell(FileStamp.of(notEmpty));
+    cleanup.tell(FileStamp.of(file));
     await().atMost(TIMEOUT).until(() -> !Files.exists(file));
     assertThat(notEmpty).exists();
+    assertThat(replaced).exists();
   }
 
   @Test

@@ -52,7 +52,9 @@ class AofFilesTest {
   }
 
   private AofFiles restart() {
-    return new AofFiles(directory, NAME, Optional.of(lock));
+    AofFiles restarted = new AofFiles(directory, NAME, Optional.of(lock));
+    restarted.adopt(true);
+    return restarted;
   }
 
   @Test
@@ -67,13 +69,13 @@ class AofFilesTest {
     Path manifest = directory.resolve(AofManifest.fileName(NAME));
     Files.createSymbolicLink(manifest, manifest);
     Files.writeString(directory.resolve(NAME + ".1.incr.aof"), "data");
-    assertThat(files.run(1, new AofTask.Prepare(true)).failure()).isNotNull();
+    assertThat(files.run(1, new AofTask.Prepare()).failure()).isNotNull();
     assertThat(files.takeUnlisted()).isEmpty();
   }
 
   @Test
   void theAofIsLoadableAfterEveryRewriteStep() throws Exception {
-    run(new AofTask.Prepare(true));
+    run(new AofTask.Prepare());
     assertThat(loaded()).isEmpty();
     firstChain();
     String base = chain.takeBase().name();
@@ -84,14 +86,14 @@ class AofFilesTest {
     int rewrittenAt = stream.size();
     write("SET", "b", "2");
     assertThat(loaded()).isEqualTo(text(0));
-    Files.writeString(directory.resolve(base), "RDB");
+    Files.writeString(directory.resolve("temp-" + base), "RDB");
     assertThat(loaded()).as("before the manifest names the base").isEqualTo(text(0));
     AofManifest rewritten = chain.rewritten();
     run(new AofTask.Install(rewritten, stream.size()));
     chain.installed(rewritten, 3);
     assertThat(loaded()).as("from the new base on").isEqualTo(text(rewrittenAt));
     assertThat(files.takeUnlisted())
-        .extracting(path -> path.getFileName().toString())
+        .extracting(file -> file.path().getFileName().toString())
         .containsExactlyInAnyOrder(NAME + ".1.base.rdb", NAME + ".1.incr.aof");
     write("SET", "c", "3");
     run(new AofTask.Close(stream.size()));
@@ -100,16 +102,16 @@ class AofFilesTest {
 
   @Test
   void findsOrphanedFilesAfterACrash() throws Exception {
-    run(new AofTask.Prepare(true));
+    run(new AofTask.Prepare());
     firstChain();
     Files.writeString(directory.resolve(NAME + ".7.incr.aof"), "orphan");
     Files.writeString(directory.resolve("temp-1-1.rdb"), "half a base");
     Files.writeString(directory.resolve("mine.txt"), "not ours");
     files = restart();
-    AofTaskResult seen = run(new AofTask.Prepare(true));
-    assertThat(seen.activeManifest().toLoad()).hasSize(2);
+    AofTaskResult seen = run(new AofTask.Prepare());
+    assertThat(seen.usedSequences().lastIncrementSequence()).isEqualTo(7);
     assertThat(files.takeUnlisted())
-        .extracting(path -> path.getFileName().toString())
+        .extracting(file -> file.path().getFileName().toString())
         .containsExactlyInAnyOrder(NAME + ".7.incr.aof", "temp-1-1.rdb");
   }
 
@@ -121,15 +123,16 @@ class AofFilesTest {
       Files.writeString(directory.resolve(name), "left by a crash");
       Files.writeString(directory.resolve(name.replace(NAME, NAME + ".2")), "being written");
     }
-    run(new AofTask.Prepare(true));
+    files = restart();
+    run(new AofTask.Prepare());
     assertThat(files.takeUnlisted())
-        .extracting(path -> path.getFileName().toString())
+        .extracting(file -> file.path().getFileName().toString())
         .containsExactlyInAnyOrderElementsOf(own);
   }
 
   @Test
   void resumesAppendingAfterATornTail() throws Exception {
-    run(new AofTask.Prepare(true));
+    run(new AofTask.Prepare());
     firstChain();
     Path increment = directory.resolve(NAME + ".1.incr.aof");
     long whole = Files.size(increment);
@@ -144,7 +147,7 @@ class AofFilesTest {
 
   @Test
   void smallSyncedBlocksAreWrittenIntoPreallocatedSpace() throws Exception {
-    run(new AofTask.Prepare(true));
+    run(new AofTask.Prepare());
     firstChain();
     Path increment = directory.resolve(NAME + ".1.incr.aof");
     for (int i = 0; i < AofPreallocator.AFTER_BLOCKS - 1; i++) {
@@ -171,7 +174,7 @@ class AofFilesTest {
 
   @Test
   void largeOrUnsyncedBlocksReleaseThePreallocatedSpace() throws Exception {
-    run(new AofTask.Prepare(true));
+    run(new AofTask.Prepare());
     firstChain();
     Path increment = directory.resolve(NAME + ".1.incr.aof");
     String large = "v".repeat(AofPreallocation.MAX_BLOCK_BYTES);
@@ -188,7 +191,7 @@ class AofFilesTest {
 
   @Test
   void aFinishedIncrementalFileKeepsNoPreallocatedSpace() throws Exception {
-    run(new AofTask.Prepare(true));
+    run(new AofTask.Prepare());
     firstChain();
     for (int i = 0; i < AofPreallocator.AFTER_BLOCKS; i++) {
       write(true, "SET", "a", "1");
@@ -203,14 +206,14 @@ class AofFilesTest {
   void reportsWhyAFileCannotBeCreated() throws Exception {
     Path inTheWay = Files.writeString(directory.resolve("file"), "");
     files = new AofFiles(inTheWay.resolve("sub"), NAME, Optional.empty());
-    AofTaskResult done = files.run(1, new AofTask.Prepare(true));
+    AofTaskResult done = files.run(1, new AofTask.Prepare());
     assertThat(done.failure()).isNotEmpty();
     assertThat(done.syncFailed()).isFalse();
   }
 
   @Test
   void anIncrementalFileStartsWithSelectForANonZeroDatabase() throws Exception {
-    run(new AofTask.Prepare(true));
+    run(new AofTask.Prepare());
     write0(100);
     AofAnnotation.History head =
         new AofAnnotation.History(
@@ -228,7 +231,7 @@ class AofFilesTest {
     chain.continued(first, 0);
     write("SET", "a", "1");
     assertThat(loaded()).as("nothing is in force").isEmpty();
-    Files.writeString(directory.resolve(base), "RDB");
+    Files.writeString(directory.resolve("temp-" + base), "RDB");
     AofManifest manifest = chain.rewritten();
     run(new AofTask.Install(manifest, stream.size()));
     chain.installed(manifest, 3);

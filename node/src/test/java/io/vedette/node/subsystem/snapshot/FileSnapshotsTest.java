@@ -333,7 +333,7 @@ class FileSnapshotsTest {
       this.writer =
           new SnapshotFileWriter(
               new SnapshotTarget(target.path(), false),
-              TemporaryFiles.nextSiblingPath(target.path(), target.aofBase()),
+              TemporaryFiles.nextSiblingPath(target.path()),
               settings,
               DiskStep.NONE);
       this.number = number;

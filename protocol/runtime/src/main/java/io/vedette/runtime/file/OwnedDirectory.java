@@ -1,5 +1,7 @@
 package io.vedette.runtime.file;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -17,6 +19,8 @@ import java.util.Set;
  * hide the files. The constructor and all methods block. Immutable.
  */
 public final class OwnedDirectory {
+  private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
+
   private final Path path;
   private final Optional<Path> mountPoint;
   private final Map<Path, Set<PosixFilePermission>> modes = new HashMap<>();
@@ -49,7 +53,10 @@ public final class OwnedDirectory {
         && !mountPoint.equals(present)
         && present.filter(mountPoint.get()::startsWith).isPresent()) {
       throw new IOException(
-          path + " is no longer on the file system of " + mountPoint.get() + "; mount it again");
+          path
+              + " is no longer on the file system of "
+              + mountPoint.get()
+              + "; mount it again. In a container or under systemd that needs a restart, so fetch any data first, as with 'redis-cli --rdb FILE'");
     }
     try {
       create(target());
@@ -88,7 +95,7 @@ public final class OwnedDirectory {
     return absolute;
   }
 
-  /** Returns the root of the file system that has, or would get, the directory. */
+  /** Returns the innermost mount point that has, or would get, the directory. */
   private Optional<Path> findMountPoint() {
     try {
       Path level = target();
@@ -96,14 +103,39 @@ public final class OwnedDirectory {
         level = level.getParent();
       }
       level = level.toRealPath();
-      Object device = Files.getAttribute(level, "unix:dev");
-      while (level.getParent() != null
-          && device.equals(Files.getAttribute(level.getParent(), "unix:dev"))) {
+      Map<String, String> sources = readMountSources();
+      while (level.getParent() != null && !isMountPoint(level, sources.get(level.toString()))) {
         level = level.getParent();
       }
       return Optional.of(level);
     } catch (IOException | UnsupportedOperationException _) {
       return Optional.empty();
     }
+  }
+
+  /** A directory that is bound onto itself, as under systemd, hides nothing. */
+  private static boolean isMountPoint(Path level, String source) throws IOException {
+    if (source != null && !source.equals(level.toString())) {
+      return !source.endsWith("//deleted");
+    }
+    Object device = Files.getAttribute(level, "unix:dev");
+    return !device.equals(Files.getAttribute(level.getParent(), "unix:dev"));
+  }
+
+  /** Returns Linux's mounted directories by mount point. Bind mounts can share one device. */
+  private static Map<String, String> readMountSources() {
+    Map<String, String> sources = new HashMap<>();
+    try {
+      for (String line : new String(Files.readAllBytes(MOUNTS), UTF_8).split("\n")) {
+        // The kernel writes spaces and backslashes as octal escapes.
+        String[] fields = line.split(" ");
+        if (fields.length > 4) {
+          sources.put(fields[4].translateEscapes(), fields[3].translateEscapes());
+        }
+      }
+    } catch (IOException _) {
+      // Other systems have only the device numbers.
+    }
+    return sources;
   }
 }

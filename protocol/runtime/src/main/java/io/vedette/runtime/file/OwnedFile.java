@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -48,24 +47,14 @@ public final class OwnedFile {
 
   /** Reads the file, which this process then owns; empty if it does not exist. */
   public synchronized Optional<byte[]> load() throws IOException {
-    stored = read();
+    stored = DurableFile.readIfPresent(path);
     return Optional.ofNullable(stored);
-  }
-
-  private byte[] read() throws IOException {
-    try {
-      return Files.readAllBytes(path);
-    } catch (NoSuchFileException _) {
-      return null;
-    }
   }
 
   /** Replaces the file durably. By default, only its owner can read it. */
   public synchronized void write(byte[] content) throws IOException {
     prepareDirectory.run();
-    if (Files.isRegularFile(path) && !(Files.isReadable(path) && isOwn(read()))) {
-      KeptFiles.setAside(path);
-    }
+    keepIfForeign();
     attempted = content;
     if (isSecret) {
       SharedFile.writeSecret(path, content);
@@ -76,6 +65,12 @@ public final class OwnedFile {
     stored = content;
   }
 
+  private void keepIfForeign() throws IOException {
+    if (Files.isRegularFile(path) && !(Files.isReadable(path) && isOwn(Files.readAllBytes(path)))) {
+      KeptFiles.keepForeign(path);
+    }
+  }
+
   private boolean isOwn(byte[] content) {
     return content != null && (Arrays.equals(content, stored) || Arrays.equals(content, attempted));
   }
@@ -83,7 +78,7 @@ public final class OwnedFile {
   /** Writes the file again if it has been deleted, renamed or replaced. */
   public synchronized void restore() throws IOException {
     try {
-      if (stored == null || isOwn(read())) {
+      if (stored == null || isOwn(DurableFile.readIfPresent(path))) {
         return;
       }
     } catch (AccessDeniedException _) {
@@ -98,6 +93,9 @@ public final class OwnedFile {
 
   /** Deletes the file, which is then no longer restored. */
   public synchronized void delete() throws IOException {
+    if (stored != null) {
+      keepIfForeign();
+    }
     stored = null;
     Files.deleteIfExists(path);
   }

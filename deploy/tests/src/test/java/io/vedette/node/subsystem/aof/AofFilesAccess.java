@@ -2,7 +2,6 @@ package io.vedette.node.subsystem.aof;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -22,12 +21,16 @@ public final class AofFilesAccess {
             shortages);
   }
 
+  public void adopt(boolean hasReadFiles) {
+    files.adopt(hasReadFiles);
+  }
+
   /** Runs a task and deletes the files that the manifest no longer lists. */
   public AofTaskResult run(long chain, AofTask task) {
     AofTaskResult done = files.run(chain, task);
     try {
-      for (Path unlisted : files.takeUnlisted()) {
-        Files.deleteIfExists(unlisted);
+      for (FileStamp unlisted : files.takeUnlisted()) {
+        unlisted.delete();
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -38,6 +41,11 @@ public final class AofFilesAccess {
   /** Whether a write is unlikely to block the event loop. */
   public boolean isCheap(AofTask.Write write, LoopWritePolicyAccess loop) {
     return new TimedAofFiles(files, loop.policy).isCheap(write);
+  }
+
+  /** Returns the number of successful rewrites. */
+  public static long rewrites(AppendOnlyFile aof) {
+    return aof.rewrite().completed();
   }
 
   public long completedFsyncs() {

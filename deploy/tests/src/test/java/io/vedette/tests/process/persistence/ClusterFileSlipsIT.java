@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Deletes, renames and replaces the files of running nodes and sentinels, and then stops the whole
@@ -186,10 +187,16 @@ class ClusterFileSlipsIT {
         .count();
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   @Tag("full")
-  void aMountPointIsNotRecreatedOnTheDiskBelow(@TempDir Path mountPoint) throws IOException {
-    List<String> mount = List.of("mount", "-t", "tmpfs", "tmpfs", mountPoint.toString());
+  void aMountPointIsNotRecreatedOnTheDiskBelow(boolean isBound, @TempDir Path parent)
+      throws IOException {
+    Path mountPoint = Files.createDirectory(parent.resolve("mount point"));
+    List<String> mount =
+        isBound
+            ? List.of("mount", "--bind", older.toString(), mountPoint.toString())
+            : List.of("mount", "-t", "tmpfs", "tmpfs", mountPoint.toString());
     RealTools.skipUnless(RealTools.run(mount).status() == 0, "mounting needs root");
     OwnedDirectory directory;
     try {
@@ -203,6 +210,22 @@ class ClusterFileSlipsIT {
     try {
       directory.create();
       assertThat(directory.path()).isDirectory();
+    } finally {
+      RealTools.run(List.of("umount", mountPoint.toString())).ofSuccess();
+    }
+  }
+
+  /** As when the host deletes a container's volume. */
+  @Test
+  @Tag("full")
+  void aDeletedMountNeedsItsDataFetchedBeforeARestart(@TempDir Path mountPoint) throws IOException {
+    Path volume = Files.createDirectory(older.resolve("volume"));
+    List<String> mount = List.of("mount", "--bind", volume.toString(), mountPoint.toString());
+    RealTools.skipUnless(RealTools.run(mount).status() == 0, "mounting needs root");
+    try {
+      OwnedDirectory directory = new OwnedDirectory(mountPoint);
+      Files.delete(volume);
+      assertThatThrownBy(directory::create).hasMessageContaining("fetch any data first");
     } finally {
       RealTools.run(List.of("umount", mountPoint.toString())).ofSuccess();
     }

@@ -38,6 +38,11 @@ final class SimAofDisk implements AofDisk {
   }
 
   @Override
+  public void adoptFiles(boolean hasReadFiles) {
+    files.adopt(hasReadFiles);
+  }
+
+  @Override
   public void submit(long chain, AofTask task) {
     boolean isSynced =
         task instanceof AofTask.Write write ? write.fsync() == AofTask.Fsync.INLINE : task.syncs();
@@ -166,7 +171,7 @@ final class SimAofDisk implements AofDisk {
                 done.filesChanged(),
                 syncUs * 1000,
                 done.fileBytes(),
-                done.activeManifest(),
+                done.usedSequences(),
                 done.spaceShortage()));
   }
 

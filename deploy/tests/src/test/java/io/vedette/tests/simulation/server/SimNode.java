@@ -107,6 +107,7 @@ public final class SimNode extends SimStatefulProcess {
   private SimEventLoop eventLoop;
   private Consumer<String> snapshotListener = _ -> {};
   private boolean hasSlowScripts;
+  private boolean usesRealSnapshotWriter;
 
   SimNode(SimNetwork network, String name, SimClusterLayout layout) {
     super(network, name);
@@ -165,6 +166,15 @@ public final class SimNode extends SimStatefulProcess {
 
   boolean hasSlowScripts() {
     return hasSlowScripts;
+  }
+
+  /** Writes snapshots with the real sequence of file-system calls, instead of in one step. */
+  void useRealSnapshotWriter() {
+    usesRealSnapshotWriter = true;
+  }
+
+  boolean usesRealSnapshotWriter() {
+    return usesRealSnapshotWriter;
   }
 
   boolean isTicking() {
@@ -371,6 +381,11 @@ public final class SimNode extends SimStatefulProcess {
     return new CrashRecord(
         sharedMemory.computeIfAbsent(shard, _ -> ByteBuffer.allocate(CrashRecord.BYTES)),
         () -> sharedMemory.remove(shard));
+  }
+
+  /** Returns the memory that outlasts a crash of the process, by shard. */
+  Map<String, ByteBuffer> sharedMemory() {
+    return sharedMemory;
   }
 
   /** Changes a directive until the process restarts. */

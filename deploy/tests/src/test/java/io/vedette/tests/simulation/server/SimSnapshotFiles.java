@@ -2,6 +2,7 @@ package io.vedette.tests.simulation.server;
 
 import io.vedette.node.subsystem.snapshot.FileSnapshots;
 import io.vedette.node.subsystem.snapshot.SnapshotFile;
+import io.vedette.node.subsystem.snapshot.SnapshotFileAccess;
 import io.vedette.node.subsystem.snapshot.SnapshotFileEvent;
 import io.vedette.node.subsystem.snapshot.SnapshotPorts;
 import io.vedette.node.subsystem.snapshot.SnapshotSettings;
@@ -18,6 +19,8 @@ import java.nio.file.Path;
 
 /** Writes the snapshots of a copy, such as the base of its append-only file, to the disk. */
 final class SimSnapshotFiles implements SnapshotPorts {
+  private static final long WRITE_US = 1_000;
+
   private final SimCopy copy;
 
   SimSnapshotFiles(SimCopy copy) {
@@ -30,7 +33,14 @@ final class SimSnapshotFiles implements SnapshotPorts {
 
   @Override
   public SnapshotFile open(SnapshotTarget target, long number, SnapshotSettings settings) {
-    return new Writer(target, number, settings);
+    return copy.node().usesRealSnapshotWriter()
+        ? new SnapshotFileAccess(
+            target,
+            number,
+            settings,
+            task -> copy.afterDiskAccess(WRITE_US, task),
+            snapshots()::onEvent)
+        : new Writer(target, number, settings);
   }
 
   @Override
