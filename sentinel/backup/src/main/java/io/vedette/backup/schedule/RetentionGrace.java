@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param waitedMs how long the configured retention has been pending
  * @param clockMs the Unix time of the last update; 0 if it is unknown
  * @param jumpMs the forward clock jump that is included in {@code clockMs} but does not count yet
- * @param jumpWaitedMs how long the last jump has been pending
+ * @param jumpWaitedMs how long that jump has been pending; the average, if it has several parts
  */
 record RetentionGrace(
     long appliedMs, long wantedMs, long waitedMs, long clockMs, long jumpMs, long jumpWaitedMs) {
@@ -53,7 +53,8 @@ record RetentionGrace(
 
     long driftMs = clockMs == 0 ? 0 : nowMs - clockMs - elapsedMs;
     long nextJumpMs = Math.abs(driftMs) > MAX_DRIFT_MS ? jumpMs + driftMs : jumpMs;
-    long nextJumpWaitedMs = nextJumpMs > jumpMs ? 0 : jumpWaitedMs + elapsedMs;
+    long nextJumpWaitedMs =
+        nextJumpMs > jumpMs ? averageWaitMs(nextJumpMs) : jumpWaitedMs + elapsedMs;
     boolean jumpWaits = nextJumpMs > MAX_DRIFT_MS && nextJumpWaitedMs < graceMs;
 
     return new RetentionGrace(
@@ -63,6 +64,15 @@ record RetentionGrace(
         nowMs,
         jumpWaits ? nextJumpMs : 0,
         jumpWaits ? nextJumpWaitedMs : 0);
+  }
+
+  /**
+   * Returns how long a grown jump has waited on average, its new part counting as 0. A downtime is
+   * a jump too, so a full reset would keep the backups of a cluster that stops every night for
+   * ever.
+   */
+  private long averageWaitMs(long grownJumpMs) {
+    return (long) (jumpWaitedMs * ((double) jumpMs / grownJumpMs));
   }
 
   boolean isShortening() {

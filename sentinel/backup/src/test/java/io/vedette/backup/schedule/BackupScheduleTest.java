@@ -316,6 +316,31 @@ class BackupScheduleTest {
     assertThat(sim.goodBackups().getFirst().path()).isEqualTo(oldest);
   }
 
+  /** A downtime counts as a clock jump, and no uptime is as long as the grace period. */
+  @Test
+  void backupsExpireInAClusterThatIsStoppedEveryNight() throws IOException {
+    int dayMinutes = 24 * 60;
+    sim.configure(dayMinutes, 3 * dayMinutes, dayMinutes, false);
+    for (int day = 0; day < 30; day++) {
+      sim.runFor(8 * 60);
+      jumpClock(16 * 60);
+      sim.takeOver();
+    }
+    assertThat(sim.goodBackups().size()).isBetween(4, 8);
+  }
+
+  @Test
+  void aLargeClockJumpIsNotShortenedByThePendingDowntimeBeforeIt() throws IOException {
+    sim.configure(20, 1_000, 60, false);
+    sim.runFor(100);
+    String oldest = sim.goodBackups().getFirst().path();
+    jumpClock(30);
+    sim.runFor(50);
+    jumpClock(10_000);
+    sim.runFor(60);
+    assertThat(sim.goodBackups().getFirst().path()).isEqualTo(oldest);
+  }
+
   @Test
   void aClockJumpDeletesNoFilesFromAFullDestination() {
     sim.configure(20, 1_000, 300, true);
