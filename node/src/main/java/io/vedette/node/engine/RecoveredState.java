@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param entries the number of entries loaded plus commands replayed
  * @param source names the files, for the log
  * @param aof the append-only file that was loaded; empty for a snapshot
- * @param fields the auxiliary RDB fields that describe the slots of the data
+ * @param fields the auxiliary RDB fields that describe the slots and the age of the data
  */
 public record RecoveredState(
     Keyspace keyspace,

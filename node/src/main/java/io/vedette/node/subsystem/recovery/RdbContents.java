@@ -15,7 +15,7 @@ import java.util.Map;
  * @param streamDatabase the database that the stream after this offset has selected
  * @param epoch of the master that wrote the newest of the data; 0 if the file does not say
  * @param isAofBase whether the file is the base of an append-only file
- * @param fields the auxiliary fields that describe the slots of the data
+ * @param fields the auxiliary fields that describe the slots and the age of the data
  */
 public record RdbContents(
     long bytes,

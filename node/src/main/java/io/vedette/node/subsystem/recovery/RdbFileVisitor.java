@@ -41,7 +41,7 @@ final class RdbFileVisitor implements RdbVisitor {
       case "repl-offset" -> offsetBytes = number(value, offsetBytes);
       case "vedette-epoch" -> epoch = number(value, epoch);
       case "aof-base", "aof-preamble" -> aofBase |= value.equals("1");
-      case ShardOrigin.FIELD, CutFields.SLOTS, CutFields.PLACEMENT ->
+      case ShardOrigin.FIELD, CutFields.SLOTS, CutFields.PLACEMENT, "ctime" ->
           fields.put(name, ByteStrings.decode(value));
       case "used-mem" -> observer.writerMemory(number(value, 0));
       default -> loader.aux(name, value);

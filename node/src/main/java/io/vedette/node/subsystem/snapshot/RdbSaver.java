@@ -245,8 +245,13 @@ public final class RdbSaver implements SnapshotSaver {
     saving.loaded(copy.changes.getAsLong(), copy.monotonicMs.getAsLong());
   }
 
-  /** Records that the copy has started from files. */
-  void markRecovered() {
+  /**
+   * Records that the copy has started from files.
+   *
+   * @param savedWallMs when the snapshot file was written; 0 if that is unknown
+   */
+  void markRecovered(long savedWallMs) {
+    saving.inheritSnapshot(copy.wallMs.getAsLong() - savedWallMs, copy.monotonicMs.getAsLong());
     isRecovered = true;
   }
 

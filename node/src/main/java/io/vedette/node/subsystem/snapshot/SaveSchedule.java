@@ -7,13 +7,20 @@ import java.util.Optional;
  * milliseconds unless named as wall-clock times. Confined to the shard's thread.
  *
  * <p>A save covers the changes made before it began. The seconds of a save point count from the end
- * of the last successful save. After a failure, the next attempt waits for {@link #RETRY_MS}.
+ * of the last successful save, even if an earlier process wrote it. After a failure, the next
+ * attempt waits for {@link #RETRY_MS}.
  */
 public final class SaveSchedule {
   static final long RETRY_MS = 5000;
 
+  private static final long MAX_START_DELAY_MS = 60_000;
+
   private SavePoints points = SavePoints.NONE;
   private long savedMs;
+
+  /** The age of the snapshot at {@link #savedMs}, until this process has saved one. */
+  private long inheritedAgeMs;
+
   private long savedWallMs;
   private long savedChanges;
   private boolean lastOk = true;
@@ -27,7 +34,7 @@ public final class SaveSchedule {
   private long saves;
   private long lastPeakBytes;
 
-  /** The start counts as the last save, as in Redis. */
+  /** The start counts as the last save, as in Redis, until {@link #inheritSnapshot} is called. */
   public SaveSchedule(long nowMs, long wallMs) {
     this.savedMs = nowMs;
     this.savedWallMs = wallMs;
@@ -48,10 +55,26 @@ public final class SaveSchedule {
     }
     return points.points().stream()
         .filter(
-            point ->
-                changes - savedChanges >= point.changes()
-                    && nowMs - savedMs > point.seconds() * 1000)
+            point -> changes - savedChanges >= point.changes() && nowMs - savedMs > delayMs(point))
         .findFirst();
+  }
+
+  /**
+   * Records the age of the snapshot that an earlier process wrote. Otherwise a process that crashes
+   * more often than a save point's seconds would never save.
+   */
+  void inheritSnapshot(long ageMs, long nowMs) {
+    inheritedAgeMs = Math.max(0, ageMs);
+    savedMs = nowMs;
+  }
+
+  /**
+   * An overdue save still waits briefly after the start, so that it does not compete with the
+   * returning clients or make their {@code BGSAVE} fail.
+   */
+  private long delayMs(SavePoints.Point point) {
+    long periodMs = point.seconds() * 1000;
+    return Math.max(periodMs - inheritedAgeMs, Math.min(periodMs / 10, MAX_START_DELAY_MS));
   }
 
   /** Whether an automatic save may start now. */
@@ -97,6 +120,7 @@ public final class SaveSchedule {
     lastPeakBytes = peakBytes;
     savedChanges = changesAtStart;
     savedMs = nowMs;
+    inheritedAgeMs = 0;
     savedWallMs = wallMs;
     ended(true, nowMs);
   }
@@ -123,6 +147,7 @@ public final class SaveSchedule {
   /** Records that the data was just loaded, so that there are no unsaved changes. */
   public void loaded(long changes, long nowMs) {
     savedChanges = changes;
+    inheritedAgeMs = 0;
     savedMs = nowMs;
   }
 

@@ -90,7 +90,15 @@ public final class SnapshotSubsystem implements Subsystem {
 
   @Override
   public void onStart(Optional<RecoveredState> data) {
-    data.ifPresent(_ -> saver.markRecovered());
+    data.ifPresent(loaded -> saver.markRecovered(snapshotWallMs(loaded)));
+  }
+
+  /** Returns when the loaded snapshot was written; 0 if that is unknown, as after an AOF's load. */
+  private static long snapshotWallMs(RecoveredState loaded) {
+    String seconds = loaded.fields().getOrDefault("ctime", "");
+    return loaded.aof().isEmpty() && seconds.matches("\\d{1,12}")
+        ? Long.parseLong(seconds) * 1000
+        : 0;
   }
 
   @Override

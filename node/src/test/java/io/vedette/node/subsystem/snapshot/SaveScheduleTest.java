@@ -33,6 +33,33 @@ class SaveScheduleTest {
   }
 
   @Test
+  void secondsCountFromTheSnapshotOfAnEarlierProcess() {
+    saving.inheritSnapshot(700_000, START_MS);
+    assertThat(due(1, 199)).isFalse();
+    assertThat(due(1, 200)).isTrue();
+    saving.onSaveStarted(true, 1, START_MS + 200_000);
+    saving.completed(0, START_MS + 200_000, WALL_MS + 200_000);
+    assertThat(due(2, 1099)).isFalse();
+    assertThat(due(2, 1100)).isTrue();
+  }
+
+  @Test
+  void anOverdueSaveWaitsBrieflyAfterTheStart() {
+    saving.inheritSnapshot(WALL_MS, START_MS);
+    assertThat(due(0, 5000)).isFalse();
+    assertThat(due(1, 59)).isFalse();
+    assertThat(due(1, 60)).isTrue();
+    assertThat(due(1000, 5)).isFalse();
+    assertThat(due(1000, 6)).isTrue();
+  }
+
+  @Test
+  void aSnapshotFromTheFuturePostponesNoSave() {
+    saving.inheritSnapshot(-WALL_MS, START_MS);
+    assertThat(due(1, 900)).isTrue();
+  }
+
+  @Test
   void isNeverDueWithoutSavePoints() {
     saving.points(SavePoints.NONE);
     assertThat(due(1_000_000, 1_000_000)).isFalse();
