@@ -1,9 +1,8 @@
 package io.vedette.protocol.aof;
 
+import io.vedette.protocol.resp.CommandAssembler;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
-import io.vedette.protocol.resp.RequestParser;
-import io.vedette.protocol.resp.RespLimits;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -12,7 +11,6 @@ import java.nio.charset.StandardCharsets;
  * avoids this per-command overhead.
  */
 public final class AofCommandSplitter implements AofVisitor {
-  private static final int KEPT_BYTES = 1024 * 1024;
   private static final int MAX_WORD_BYTES = 16;
 
   /** Receives the commands in order. */
@@ -27,13 +25,16 @@ public final class AofCommandSplitter implements AofVisitor {
     void command(CommandBatch batch, int command, int database, long streamOffset)
         throws AofException;
 
+    /** Reports a command that was skipped because of {@link #skipLongerThan}. */
+    default void skipped(long endOffset) {}
+
     /** Reports that the following commands were written at or after this time. */
     default void timestamp(long unixSeconds) {}
   }
 
   private final Listener listener;
-  private final RequestParser parser = new RequestParser();
-  private final CommandBatch batch = new CommandBatch();
+  private final CommandAssembler assembler = new CommandAssembler();
+  private long maxCommandBytes = Long.MAX_VALUE;
   private int database;
 
   /**
@@ -44,33 +45,50 @@ public final class AofCommandSplitter implements AofVisitor {
     this.database = database;
   }
 
+  /** Skips commands above a size instead of buffering them, and keeps large values off-heap. */
+  public AofCommandSplitter skipLongerThan(long maxBytes) {
+    maxCommandBytes = maxBytes;
+    assembler.enableLargeValues();
+    return this;
+  }
+
   @Override
   public void onCommands(byte[] bytes, int offset, int length, long filePosition, long streamOffset)
       throws AofException {
-    batch.append(bytes, offset, length);
+    CommandBatch batch;
     try {
-      parser.parse(batch, RespLimits.AUTHENTICATED);
+      batch = assembler.append(bytes, offset, length);
     } catch (ProtocolException e) {
       throw new AofException(e.getMessage() + ", in the commands from byte " + filePosition);
     }
+    // Counts back from the end, because the batch lacks the bytes of a skipped command.
+    long start = streamOffset + length - (batch.announcedWireBytes() - batch.missingBytes());
     for (int i = 0; i < batch.size(); i++) {
-      if (text(i, 0).equalsIgnoreCase("select") && batch.argumentCount(i) == 2) {
-        database = selected(i);
-      }
-      listener.command(batch, i, database, streamOffset + batch.rawStart(i));
+      start -= batch.wireBytes(i);
     }
-    batch.clear(KEPT_BYTES);
+    for (int i = 0; i < batch.size(); start += batch.wireBytes(i++)) {
+      if (batch.isDiscarded(i)) {
+        listener.skipped(start);
+        continue;
+      }
+      if (text(batch, i, 0).equalsIgnoreCase("select") && batch.argumentCount(i) == 2) {
+        database = selected(batch, i);
+      }
+      listener.command(batch, i, database, start);
+    }
+    assembler.dropComplete();
+    assembler.discardIfLongerThan(maxCommandBytes);
   }
 
-  private int selected(int command) throws AofException {
-    String number = text(command, 1);
+  private int selected(CommandBatch batch, int command) throws AofException {
+    String number = text(batch, command, 1);
     if (!number.matches("\\d{1,5}")) {
       throw new AofException("SELECT with a database index that is not a number");
     }
     return Integer.parseInt(number);
   }
 
-  private String text(int command, int argument) {
+  private static String text(CommandBatch batch, int command, int argument) {
     return new String(
         batch.bytes(),
         batch.offset(command, argument),

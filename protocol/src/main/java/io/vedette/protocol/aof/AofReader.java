@@ -6,8 +6,6 @@ import java.util.function.LongConsumer;
 
 /** Reads an incremental AOF file through an {@link AofScanner} and returns the result. Blocking. */
 public final class AofReader {
-  private static final int PIECE_BYTES = 256 * 1024;
-
   private AofReader() {}
 
   /**
@@ -15,7 +13,7 @@ public final class AofReader {
    *
    * @param scanner a new scanner that starts at {@code from}
    * @param from the position of the first command, after any RDB preamble
-   * @param progress receives the file position after each chunk
+   * @param progress receives the file position up to which the commands were delivered
    * @throws AofException if the scanner's visitor throws it
    */
   public static AofScanResult read(
@@ -23,19 +21,11 @@ public final class AofReader {
       throws IOException, AofException {
     boolean ours = from == 0 && isVedetteFormat(source);
     AofTail tail = ours ? AofTail.of(source) : new AofTail(source.sizeBytes(), AofTail.Kind.NONE);
-    ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
-    boolean more = true;
-    for (long at = from; more && at < tail.contentBytes(); ) {
-      piece.clear().limit((int) Math.min(PIECE_BYTES, tail.contentBytes() - at));
-      int count = source.read(piece, at);
-      if (count < 0) {
-        break;
-      }
-      more = scanner.feed(piece.array(), 0, count);
-      at += count;
-      progress.accept(at);
+    AofSource content = new AofSource(source.bytes(), tail.contentBytes());
+    while (scanner.advance(content)) {
+      progress.accept(scanner.deliveredPosition());
     }
-    return classifyTail(source, scanner.finish(), tail);
+    return classifyTail(source, scanner.finish(content), tail);
   }
 
   private static boolean isVedetteFormat(AofSource source) throws IOException {

@@ -3,12 +3,12 @@ package io.vedette.protocol.aof;
 import io.vedette.protocol.aof.AofAnnotation.Checksum;
 import io.vedette.protocol.aof.AofAnnotation.History;
 import io.vedette.protocol.aof.AofAnnotation.Timestamp;
-import io.vedette.protocol.rdb.Crc64;
+import java.io.IOException;
 import java.util.Locale;
 
 /**
- * Parses and verifies one incremental AOF file as its bytes arrive, and passes the commands that
- * are safe to execute to a visitor. At the end of the file, {@link #finish} reports whether it is
+ * Parses and verifies one incremental AOF file piece by piece, and passes the commands that are
+ * safe to execute to a visitor. At the end of the file, {@link #finish} reports whether it is
  * complete, torn or corrupt.
  *
  * <p>A file that begins with a {@link History} annotation is <em>checksummed</em>, and only blocks
@@ -17,19 +17,18 @@ import java.util.Locale;
  * counts, a tail that ends inside a command is torn, and anything else is corrupt. In both formats,
  * an unfinished transaction at the end is torn at its MULTI.
  *
- * <p>The scanner buffers only the incomplete block or transaction and allocates nothing per
- * command. Confined to one thread at a time.
+ * <p>The scanner's memory does not depend on the size of a block, transaction or command. It
+ * verifies a large one first, and then reads it again for the visitor. Confined to one thread at a
+ * time.
  */
 public final class AofScanner {
   public static final int MAX_ARGUMENT_BYTES = 512 * 1024 * 1024;
 
-  /** Longest command or transaction. */
-  public static final int MAX_HELD_BYTES = 1 << 30;
+  /** A visitor must be able to hold a command in one array. */
+  private static final int MAX_COMMAND_BYTES = 3 << 29;
 
   /** In a checksummed file, a crash cannot explain this much data without a checksum. */
   static final int MAX_OPEN_BLOCK_BYTES = 16 * 1024 * 1024;
-
-  private static final int FIRST_BUFFER_BYTES = 256 * 1024;
 
   private enum Form {
     UNDECIDED,
@@ -40,15 +39,19 @@ public final class AofScanner {
   private final AofVisitor visitor;
   private final long untilUnixSeconds;
   private final CommandSkipper skipper = new CommandSkipper();
-  private final ScannedRuns parts = new ScannedRuns();
+  private final ScannedRuns runs = new ScannedRuns();
+  private final ScanWindow window;
   private Form form;
 
-  /** {@code buffer[0]} is at file position {@code base}; scanning has reached {@code at}. */
-  private byte[] buffer = new byte[FIRST_BUFFER_BYTES];
+  /** The end of the last complete command or annotation. */
+  private long position;
 
-  private long base;
-  private int at;
-  private int limit;
+  /** The position that scanning has reached, which may be inside a command. */
+  private long scanned;
+
+  /** The visitor may receive the bytes before this position. */
+  private long verified;
+
   private long streamOffset;
 
   /** The end of the last block with a valid checksum. */
@@ -82,7 +85,7 @@ public final class AofScanner {
   /**
    * Scans a file from a position.
    *
-   * @param filePosition the position of the first byte that is fed, after any RDB preamble
+   * @param filePosition the position of the first command, after any RDB preamble
    * @param untilUnixSeconds commands that were written later are skipped
    */
   public AofScanner(
@@ -90,101 +93,84 @@ public final class AofScanner {
     this.visitor = visitor;
     this.streamOffset = streamOffset;
     this.untilUnixSeconds = untilUnixSeconds;
-    this.base = filePosition;
+    this.window = new ScanWindow(filePosition);
+    this.position = filePosition;
+    this.scanned = filePosition;
     this.closedAt = filePosition;
     this.form = filePosition == 0 ? Form.UNDECIDED : Form.PLAIN;
   }
 
-  /** Whether the file carries our checksums; known once its first bytes were fed. */
+  /** Whether the file carries our checksums; known once its first bytes were scanned. */
   public boolean isChecksummed() {
     return form == Form.CHECKSUMMED;
   }
 
   /**
-   * Scans the next bytes of the file.
+   * Scans the next piece of the file, or passes the next verified commands to the visitor. One call
+   * delivers at most a few megabytes. Blocking.
    *
-   * @return false if no more input is needed, and {@link #finish} can be called
+   * @param source the same file in every call
+   * @return false if nothing is left to do, and {@link #finish} can be called
    * @throws AofException if the visitor throws it
    */
-  public boolean feed(byte[] bytes, int offset, int length) throws AofException {
-    if (stopped || damage != null) {
-      return false;
-    }
-    if (!append(bytes, offset, length)) {
-      return false;
-    }
-    scan();
-    if (form == Form.PLAIN) {
-      deliverParts();
-    }
-    return damage == null && !stopped;
-  }
-
-  private boolean append(byte[] bytes, int offset, int length) {
-    if (buffer.length - limit < length) {
-      int from = (int) (heldFrom() - base);
-      int kept = limit - from;
-      if ((long) kept + length > MAX_HELD_BYTES) {
-        damaged(base + at, "a command or transaction longer than " + MAX_HELD_BYTES + " bytes");
+  public boolean advance(AofSource source) throws IOException, AofException {
+    if (runs.start() >= verified) {
+      long wantedFrom = Math.min(runs.start(), form == Form.CHECKSUMMED ? closedAt : position);
+      if (stopped || damage != null || !window.readMore(source, wantedFrom, scanned)) {
         return false;
       }
-      byte[] target = buffer;
-      if (kept + length > buffer.length) {
-        target = new byte[Math.max(kept + length, (int) Math.min(buffer.length * 2L, 1 << 30))];
-      }
-      System.arraycopy(buffer, from, target, 0, kept);
-      buffer = target;
-      base += from;
-      at -= from;
-      limit = kept;
+      scan(source);
     }
-    System.arraycopy(bytes, offset, buffer, limit, length);
-    limit += length;
+    boolean isInMemory = true;
+    while (isInMemory && runs.start() < verified) {
+      isInMemory = window.contains(runs.start());
+      runs.deliverNext(verified, source, window, visitor);
+    }
     return true;
   }
 
-  private long heldFrom() {
-    long from = base + at;
-    if (parts.size() > 0) {
-      from = Math.min(from, parts.start(0));
-    }
-    return form == Form.CHECKSUMMED ? Math.min(from, closedAt) : from;
+  /** Returns the file position up to which the visitor has received the commands. */
+  long deliveredPosition() {
+    return Math.min(runs.start(), position);
   }
 
-  private void scan() throws AofException {
-    while (at < limit && damage == null && !stopped) {
-      if (form == Form.UNDECIDED && !decideForm()) {
-        return;
-      }
-      if (buffer[at] == '#' ? !annotation() : !command()) {
-        return;
-      }
+  private void scan(AofSource source) throws IOException {
+    if (form == Form.UNDECIDED && !decideForm()) {
+      return;
+    }
+    boolean isComplete = true;
+    while (isComplete && scanned < window.end() && damage == null && !stopped) {
+      int at = window.indexOf(scanned);
+      boolean isAnnotation = !skipper.isInCommand() && window.bytes()[at] == '#';
+      isComplete = isAnnotation ? annotation(source, at) : command(at);
+    }
+    if (form == Form.PLAIN) {
+      acceptScanned();
     }
   }
 
   /** Detects whether the file is checksummed; returns false if more bytes are needed. */
   private boolean decideForm() {
-    if (buffer[0] == '#' && limit < AnnotationLine.WORD_BYTES) {
+    if (window.limit() == 0
+        || window.bytes()[0] == '#' && window.limit() < AnnotationLine.WORD_BYTES) {
       return false;
     }
-    form = AnnotationLine.begins(buffer, 0, "#VH:") ? Form.CHECKSUMMED : Form.PLAIN;
+    form = AnnotationLine.begins(window.bytes(), 0, "#VH:") ? Form.CHECKSUMMED : Form.PLAIN;
     return true;
   }
 
   /** Scans a command; returns false if it is incomplete. */
-  private boolean command() {
-    return switch (skipper.skip(buffer, at, limit)) {
-      case MORE -> false;
-      case MALFORMED -> {
-        damaged(base + at, skipper.problem());
-        yield false;
-      }
-      case COMPLETE -> {
-        completeCommand(base + at, base + at + skipper.done());
-        skipper.reset();
-        yield true;
-      }
-    };
+  private boolean command(int at) {
+    CommandSkipper.Step step = skipper.skip(window.bytes(), at, window.limit());
+    scanned = window.positionOf(skipper.next());
+    if (step == CommandSkipper.Step.MALFORMED) {
+      damaged(position, skipper.problem());
+    } else if (scanned - position > MAX_COMMAND_BYTES) {
+      damaged(position, "a command longer than " + MAX_COMMAND_BYTES + " bytes");
+    } else if (step == CommandSkipper.Step.COMPLETE) {
+      completeCommand(position, scanned);
+    }
+    return step == CommandSkipper.Step.COMPLETE;
   }
 
   private void completeCommand(long start, long end) {
@@ -198,11 +184,11 @@ public final class AofScanner {
       return;
     }
     if (opens && !isPastTimeLimit) {
-      hold = new OpenTransactionStart(start, streamOffset, parts.size());
+      hold = new OpenTransactionStart(start, streamOffset, closedAt);
     }
-    parts.command(start, end, streamOffset, opens);
+    runs.addCommand(start, end, streamOffset);
     streamOffset += end - start;
-    at = (int) (end - base);
+    position = end;
     if (opens) {
       inTransaction = true;
     } else if (skipper.kind() == CommandSkipper.Kind.EXEC) {
@@ -213,24 +199,26 @@ public final class AofScanner {
   }
 
   /** Scans an annotation; returns false if it is incomplete or invalid. */
-  private boolean annotation() throws AofException {
+  private boolean annotation(AofSource source, int at) throws IOException {
+    byte[] buffer = window.bytes();
+    int limit = window.limit();
     int length = AnnotationLine.length(buffer, at, limit, form == Form.CHECKSUMMED);
     if (limit - at >= AnnotationLine.WORD_BYTES
         && form == Form.PLAIN
         && AnnotationLine.isVedetteFormat(buffer, at)) {
-      damaged(base + at, "checksum or history annotation in a file that does not start with one");
+      damaged(position, "checksum or history annotation in a file that does not start with one");
       return false;
     }
     if (length == AnnotationLine.ENDLESS) {
-      damaged(base + at, "unterminated annotation");
+      damaged(position, "unterminated annotation");
       return false;
     }
     return length != AnnotationLine.INCOMPLETE
-        && line(AofAnnotation.parse(buffer, at, length), length);
+        && line(source, AofAnnotation.parse(buffer, at, length), length);
   }
 
-  private boolean line(AofAnnotation line, int length) throws AofException {
-    long start = base + at;
+  private boolean line(AofSource source, AofAnnotation line, int length) throws IOException {
+    long start = position;
     switch (line) {
       case null -> {
         if (form == Form.CHECKSUMMED) {
@@ -239,7 +227,7 @@ public final class AofScanner {
         }
       }
       case Checksum checksum -> {
-        return endBlock(checksum, start, length);
+        return endBlock(source, checksum, start, length);
       }
       case History history -> {
         if (start == 0) {
@@ -255,23 +243,24 @@ public final class AofScanner {
                   + streamOffset);
           return false;
         }
-        parts.annotation(start, start + length, streamOffset);
+        runs.addAnnotation(line, start);
       }
       case Timestamp time -> {
         if (time.unixSeconds() > untilUnixSeconds && !isPastTimeLimit) {
           isPastTimeLimit = true;
-          hold = hold != null ? hold : new OpenTransactionStart(start, streamOffset, parts.size());
+          hold = hold != null ? hold : new OpenTransactionStart(start, streamOffset, closedAt);
         }
-        parts.annotation(start, start + length, streamOffset);
+        runs.addAnnotation(line, start);
       }
     }
-    at += length;
+    position += length;
+    scanned = position;
     return true;
   }
 
-  private boolean endBlock(Checksum line, long start, int length) throws AofException {
-    int from = (int) (closedAt - base);
-    long crc = Crc64.update(0, buffer, from, at - from);
+  private boolean endBlock(AofSource source, Checksum line, long start, int length)
+      throws IOException {
+    long crc = window.checksum(source, closedAt, start);
     if (line.crc() != crc) {
       damaged(
           start,
@@ -293,33 +282,24 @@ public final class AofScanner {
               + streamOffset);
       return false;
     }
-    if (hold != null && hold.position() >= closedAt) {
-      int before = (int) (hold.position() - closedAt);
-      hold.sawBlock(closedAt, Crc64.update(0, buffer, from, before));
-    }
-    at += length;
-    closedAt = base + at;
+    position += length;
+    scanned = position;
+    closedAt = position;
     closedOffset = streamOffset;
     closedHold = hold;
     unitsSinceClosed = 0;
-    deliverParts();
-    stopped = isPastTimeLimit;
+    acceptScanned();
     return true;
   }
 
-  private void deliverParts() throws AofException {
-    int count = hold != null ? hold.part() : parts.size();
-    if (count > 0) {
-      parts.deliverParts(count, buffer, base, visitor);
-      if (hold != null) {
-        hold.onPartsDelivered(count);
-      }
-    }
-    stopped = stopped || isPastTimeLimit && form == Form.PLAIN;
+  /** Releases the complete commands and transactions for delivery. */
+  private void acceptScanned() {
+    verified = hold != null ? hold.position() : position;
+    stopped = isPastTimeLimit;
   }
 
-  private void damaged(long position, String what) {
-    damagePosition = position;
+  private void damaged(long at, String what) {
+    damagePosition = at;
     damage = what;
   }
 
@@ -328,12 +308,11 @@ public final class AofScanner {
    * torn write: a bit flip in a length can make whole blocks look like one incomplete argument.
    * This is checked only at the end, because a complete value may contain any bytes.
    */
-  private void checkForSkippedBlocks() {
+  private void checkForSkippedBlocks(AofSource source) throws IOException {
     if (form == Form.CHECKSUMMED && damage == null && !stopped) {
-      int from = (int) (closedAt - base);
-      long found = BlockSearch.find(buffer, from, limit, closedAt, closedOffset);
+      long found = BlockSearch.find(source, closedAt, window.end(), closedOffset);
       if (found >= 0) {
-        damaged(base + at, "corrupt data before the block that ends at position " + found);
+        damaged(position, "corrupt data before the block that ends at position " + found);
       }
     }
   }
@@ -343,34 +322,43 @@ public final class AofScanner {
    * block, and blocks are rarely this large.
    */
   private void checkTailLength() {
-    boolean isLong = base + at - closedAt > MAX_OPEN_BLOCK_BYTES;
+    boolean isLong = position - closedAt > MAX_OPEN_BLOCK_BYTES;
     if (form == Form.CHECKSUMMED && damage == null && unitsSinceClosed > 1 && isLong) {
       damaged(closedAt, "commands without checksums; did another server write to this file?");
     }
   }
 
-  /** Returns the result. Call it at the end of the file, or when {@link #feed} returns false. */
-  public AofScanResult finish() {
-    checkForSkippedBlocks();
+  /** Returns the result. Call it when {@link #advance} has returned false. */
+  public AofScanResult finish(AofSource source) throws IOException {
+    checkForSkippedBlocks(source);
     checkTailLength();
     OpenTransactionStart cut = form == Form.PLAIN ? hold : closedHold;
     boolean holds = cut != null;
-    long keep = form == Form.PLAIN ? base + at : closedAt;
+    long keep = form == Form.PLAIN ? position : closedAt;
     long keepOffset = form == Form.PLAIN ? streamOffset : closedOffset;
     byte[] closing = new byte[0];
     if (holds) {
       keep = cut.position();
       keepOffset = cut.streamOffset();
-      closing = cut.closingLine();
+      closing = closingLine(source, cut);
     }
     if (damage != null) {
       return new AofScanResult.Damaged(damagePosition, keep, closing, keepOffset, damage);
     }
-    boolean ended = at == limit;
-    if (!holds && ended && keep == base + at) {
+    boolean ended = position == window.end();
+    if (!holds && ended && keep == position) {
       return new AofScanResult.Complete(keep, keepOffset);
     }
     return new AofScanResult.Torn(keep, closing, keepOffset, tornTailReason(holds, ended));
+  }
+
+  /** Returns the checksum line needed to truncate at a position; empty at a block boundary. */
+  private byte[] closingLine(AofSource source, OpenTransactionStart cut) throws IOException {
+    if (form == Form.PLAIN || cut.position() == cut.blockStart()) {
+      return new byte[0];
+    }
+    long crc = window.checksum(source, cut.blockStart(), cut.position());
+    return new Checksum(cut.streamOffset(), crc).toBytes();
   }
 
   private String tornTailReason(boolean holds, boolean ended) {

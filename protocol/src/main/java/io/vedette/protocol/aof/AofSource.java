@@ -26,4 +26,15 @@ public record AofSource(Bytes bytes, long sizeBytes) {
   int read(ByteBuffer target, long position) throws IOException {
     return bytes.read(target, position);
   }
+
+  /** Fills the buffer with bytes that are known to exist. */
+  void readFully(ByteBuffer target, long position) throws IOException {
+    for (long at = position; target.hasRemaining(); ) {
+      int count = read(target, at);
+      if (count < 0) {
+        throw new IOException("the file was truncated while it was being read");
+      }
+      at += count;
+    }
+  }
 }

@@ -39,7 +39,7 @@ record AofTail(long contentBytes, Kind kind) {
     ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
     for (long end = size; end > 0; ) {
       int length = (int) Math.min(PIECE_BYTES, end);
-      read(source, piece.clear().limit(length), end - length);
+      source.readFully(piece.clear().limit(length), end - length);
       for (int i = length - 1; i >= 0; i--) {
         byte b = piece.get(i);
         if (b != FILL && b != 0) {
@@ -57,16 +57,6 @@ record AofTail(long contentBytes, Kind kind) {
     return new AofTail(content, content == size ? Kind.NONE : filled);
   }
 
-  private static void read(AofSource source, ByteBuffer target, long position) throws IOException {
-    for (long at = position; target.hasRemaining(); ) {
-      int count = source.read(target, at);
-      if (count < 0) {
-        throw new IOException("the file was truncated while it was being read");
-      }
-      at += count;
-    }
-  }
-
   /**
    * Whether a power loss explains an invalid last block: some of its sectors reached the disk,
    * while others still hold preallocation padding. Only one block can be torn, because the writer
@@ -81,8 +71,8 @@ record AofTail(long contentBytes, Kind kind) {
       return false;
     }
     byte[] bytes = new byte[(int) (contentBytes - from)];
-    read(source, ByteBuffer.wrap(bytes), from);
-    return hasHole(bytes, from) && !hasTwoBlocks(bytes, from, streamOffset);
+    source.readFully(ByteBuffer.wrap(bytes), from);
+    return hasHole(bytes, from) && !hasTwoBlocks(source, from, streamOffset);
   }
 
   private static boolean hasHole(byte[] bytes, long from) {
@@ -101,8 +91,8 @@ record AofTail(long contentBytes, Kind kind) {
     return false;
   }
 
-  private static boolean hasTwoBlocks(byte[] bytes, long from, long streamOffset) {
-    long first = BlockSearch.find(bytes, 0, bytes.length, from, streamOffset);
-    return first >= 0 && first < from + bytes.length;
+  private boolean hasTwoBlocks(AofSource source, long from, long streamOffset) throws IOException {
+    long first = BlockSearch.find(source, from, contentBytes, streamOffset);
+    return first >= 0 && first < contentBytes;
   }
 }

@@ -6,8 +6,8 @@ package io.vedette.protocol.aof;
  */
 public interface AofVisitor {
   /**
-   * Receives consecutive complete commands without annotations. A transaction is delivered only if
-   * it is complete, but it may span consecutive calls.
+   * Receives the next bytes of the commands, without annotations. A command or transaction is
+   * delivered only if it is complete, but it may span consecutive calls.
    *
    * @param filePosition the file position of the first byte
    * @param streamOffset the replication offset of the first byte

@@ -2,7 +2,7 @@ package io.vedette.protocol.aof;
 
 /**
  * Finds the end of a RESP command incrementally. It ignores the content, except to recognize MULTI
- * and EXEC.
+ * and EXEC, and needs only the current length line in memory.
  */
 final class CommandSkipper {
   /** The result of a call to {@link CommandSkipper#skip}. */
@@ -21,8 +21,17 @@ final class CommandSkipper {
 
   private static final int MAX_ARGUMENTS = Integer.MAX_VALUE;
 
-  private int done;
-  private int argumentsLeft = -1;
+  private static final int MAX_NAME_BYTES = "MULTI".length();
+
+  /** The longest length line has 13 bytes, unless its number has leading zeros. */
+  private static final int MAX_DIGITS = 127;
+
+  private int next;
+  private int argumentsLeft;
+
+  /** The bytes of the current argument that were not skipped yet; -1 before its length line. */
+  private int bytesLeft = -1;
+
   private boolean nameNext;
   private Kind kind = Kind.OTHER;
   private String problem;
@@ -32,9 +41,9 @@ final class CommandSkipper {
 
   private int headerEnd;
 
-  /** Returns the bytes skipped so far; after {@code MALFORMED}, the offset of the error. */
-  int done() {
-    return done;
+  /** Returns the index of the first byte that the last call has not skipped. */
+  int next() {
+    return next;
   }
 
   Kind kind() {
@@ -45,58 +54,66 @@ final class CommandSkipper {
     return problem;
   }
 
-  void reset() {
-    done = 0;
-    argumentsLeft = -1;
-    kind = Kind.OTHER;
-  }
-
-  /** Skips the available bytes of the command that begins at {@code start}. */
-  Step skip(byte[] bytes, int start, int limit) {
-    if (argumentsLeft < 0) {
-      Step step = header(bytes, start, start, limit, '*', MAX_ARGUMENTS);
+  /** Skips the available bytes of the current command, or else of the next one. */
+  Step skip(byte[] bytes, int from, int limit) {
+    next = from;
+    if (argumentsLeft == 0) {
+      Step step = header(bytes, next, limit, '*', MAX_ARGUMENTS);
       if (step != Step.COMPLETE) {
         return step;
       }
       if (announced < 1) {
-        return malformed(0, "empty command");
+        return malformed("empty command");
       }
       argumentsLeft = announced;
       nameNext = true;
-      done = headerEnd - start;
+      next = headerEnd;
     }
     while (argumentsLeft > 0) {
-      int at = start + done;
-      Step step = header(bytes, start, at, limit, '$', AofScanner.MAX_ARGUMENT_BYTES);
-      if (step != Step.COMPLETE) {
-        return step;
+      if (bytesLeft < 0) {
+        Step step = header(bytes, next, limit, '$', AofScanner.MAX_ARGUMENT_BYTES);
+        if (step != Step.COMPLETE) {
+          return step;
+        }
+        if (nameNext) {
+          if (announced <= MAX_NAME_BYTES && limit - headerEnd < announced) {
+            return Step.MORE;
+          }
+          nameNext = false;
+          kind = kindOf(bytes, headerEnd, announced);
+        }
+        bytesLeft = announced;
+        next = headerEnd;
       }
-      int end = headerEnd + announced;
-      if (limit - headerEnd < announced + 2) {
+      int skipped = Math.min(bytesLeft, limit - next);
+      bytesLeft -= skipped;
+      next += skipped;
+      if (limit - next < 2) {
         return Step.MORE;
       }
-      if (bytes[end] != '\r' || bytes[end + 1] != '\n') {
-        int wrong = bytes[end] == '\r' ? end + 1 : end;
-        return malformed(wrong - start, "argument is not terminated by CRLF");
+      if (bytes[next] != '\r' || bytes[next + 1] != '\n') {
+        return malformed("argument is not terminated by CRLF");
       }
-      if (nameNext) {
-        nameNext = false;
-        kind = kindOf(bytes, headerEnd, announced);
-      }
-      done = end + 2 - start;
+      next += 2;
+      bytesLeft = -1;
       argumentsLeft--;
     }
     return Step.COMPLETE;
   }
 
+  /** Whether a part of a command has been skipped. */
+  boolean isInCommand() {
+    return argumentsLeft > 0;
+  }
+
   /** Reads {@code <prefix><number>\r\n} at {@code at}. */
-  private Step header(byte[] bytes, int start, int at, int limit, char prefix, int maximum) {
+  private Step header(byte[] bytes, int at, int limit, char prefix, int maximum) {
     int i = at;
     if (i == limit) {
       return Step.MORE;
     }
     if (bytes[i] != prefix) {
-      return malformed(i - start, "'" + prefix + "' is missing");
+      return malformed("'" + prefix + "' is missing");
     }
     i++;
     long number = 0;
@@ -109,29 +126,28 @@ final class CommandSkipper {
       number = number * 10 + digit;
       digits++;
       i++;
-      if (number > maximum) {
-        return malformed(at - start, "length exceeds the limit of " + maximum);
+      if (number > maximum || digits > MAX_DIGITS) {
+        return malformed("length exceeds the limit of " + maximum);
       }
     }
     if (i == limit) {
       return Step.MORE;
     }
     if (bytes[i] != '\r' || digits == 0) {
-      return malformed(i - start, "length is not a valid number");
+      return malformed("length is not a valid number");
     }
     if (i + 1 == limit) {
       return Step.MORE;
     }
     if (bytes[i + 1] != '\n') {
-      return malformed(i + 1 - start, "length is not a valid number");
+      return malformed("length is not a valid number");
     }
     announced = (int) number;
     headerEnd = i + 2;
     return Step.COMPLETE;
   }
 
-  private Step malformed(int at, String what) {
-    done = at;
+  private Step malformed(String what) {
     problem = what;
     return Step.MALFORMED;
   }

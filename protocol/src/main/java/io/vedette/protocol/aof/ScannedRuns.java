@@ -1,77 +1,74 @@
 package io.vedette.protocol.aof;
 
-import java.util.Arrays;
+import java.io.IOException;
+import java.util.ArrayDeque;
 
 /**
  * Queues the runs of commands and the annotations that an {@link AofScanner} has parsed but not yet
  * delivered, each with its file position and replication offset.
  */
 final class ScannedRuns {
-  private long[] starts = new long[16];
-  private long[] ends = new long[16];
-  private long[] offsets = new long[16];
-  private boolean[] isCommands = new boolean[16];
-  private int size;
+  /** Consecutive commands, or one annotation. */
+  private static final class Run {
+    /** Null for commands. */
+    final AofAnnotation annotation;
 
-  int size() {
-    return size;
-  }
+    long start;
+    long end;
+    long streamOffset;
 
-  long start(int part) {
-    return starts[part];
-  }
-
-  /** Queues a command, and merges it into an adjacent run unless {@code apart} is set. */
-  void command(long start, long end, long streamOffset, boolean apart) {
-    int last = size - 1;
-    if (!apart && last >= 0 && isCommands[last] && ends[last] == start) {
-      ends[last] = end;
-      return;
+    Run(AofAnnotation annotation, long start, long end, long streamOffset) {
+      this.annotation = annotation;
+      this.start = start;
+      this.end = end;
+      this.streamOffset = streamOffset;
     }
-    add(start, end, streamOffset, true);
   }
 
-  /** Queues an annotation for the visitor. */
-  void annotation(long start, long end, long streamOffset) {
-    add(start, end, streamOffset, false);
+  private final ArrayDeque<Run> runs = new ArrayDeque<>();
+
+  /** Returns the file position of the first queued byte; {@code Long.MAX_VALUE} without one. */
+  long start() {
+    return runs.isEmpty() ? Long.MAX_VALUE : runs.getFirst().start;
   }
 
-  private void add(long start, long end, long streamOffset, boolean commands) {
-    if (size == starts.length) {
-      starts = Arrays.copyOf(starts, size * 2);
-      ends = Arrays.copyOf(ends, size * 2);
-      offsets = Arrays.copyOf(offsets, size * 2);
-      isCommands = Arrays.copyOf(isCommands, size * 2);
+  /** Queues a command, and merges it into an adjacent run. */
+  void addCommand(long start, long end, long streamOffset) {
+    Run last = runs.peekLast();
+    if (last != null && last.annotation == null && last.end == start) {
+      last.end = end;
+    } else {
+      runs.add(new Run(null, start, end, streamOffset));
     }
-    starts[size] = start;
-    ends[size] = end;
-    offsets[size] = streamOffset;
-    isCommands[size++] = commands;
   }
 
-  /**
-   * Delivers and removes the first {@code count} queued runs and annotations. {@code buffer[0]} is
-   * at file position {@code base}.
-   */
-  void deliverParts(int count, byte[] buffer, long base, AofVisitor visitor) throws AofException {
-    for (int i = 0; i < count; i++) {
-      int at = (int) (starts[i] - base);
-      int length = (int) (ends[i] - starts[i]);
-      if (isCommands[i]) {
-        visitor.onCommands(buffer, at, length, starts[i], offsets[i]);
-        continue;
+  void addAnnotation(AofAnnotation annotation, long start) {
+    runs.add(new Run(annotation, start, start, 0));
+  }
+
+  /** Delivers and removes the first annotation or piece of a run, up to a file position. */
+  void deliverNext(long until, AofSource source, ScanWindow window, AofVisitor visitor)
+      throws IOException, AofException {
+    Run run = runs.getFirst();
+    switch (run.annotation) {
+      case null -> {
+        int delivered =
+            window.visitPiece(
+                source,
+                run.start,
+                Math.min(run.end, until),
+                (bytes, at, length) ->
+                    visitor.onCommands(bytes, at, length, run.start, run.streamOffset));
+        run.start += delivered;
+        run.streamOffset += delivered;
       }
-      switch (AofAnnotation.parse(buffer, at, length)) {
-        case AofAnnotation.History history -> visitor.onHistory(history);
-        case AofAnnotation.Timestamp time -> visitor.onTimestamp(time.unixSeconds(), starts[i]);
-        case AofAnnotation.Checksum _ ->
-            throw new IllegalStateException("unexpected entry type in the scanned AOF data");
-      }
+      case AofAnnotation.History history -> visitor.onHistory(history);
+      case AofAnnotation.Timestamp time -> visitor.onTimestamp(time.unixSeconds(), run.start);
+      case AofAnnotation.Checksum _ ->
+          throw new IllegalStateException("a checksum line is never delivered");
     }
-    System.arraycopy(starts, count, starts, 0, size - count);
-    System.arraycopy(ends, count, ends, 0, size - count);
-    System.arraycopy(offsets, count, offsets, 0, size - count);
-    System.arraycopy(isCommands, count, isCommands, 0, size - count);
-    size -= count;
+    if (run.start == run.end) {
+      runs.removeFirst();
+    }
   }
 }

@@ -177,6 +177,12 @@ public final class CommandBatch {
     return bytes > 0 ? bytes : offset(command, last) + length(command, last) - offset(command, 0);
   }
 
+  /** Returns the size of a command as it was sent, with its large value; 0 if it is inline. */
+  public long wireBytes(int command) {
+    int large = largeArgument(command);
+    return rawEnd[command] - rawStart[command] + (large == 0 ? 0L : length(command, large));
+  }
+
   /** Makes room for {@code more} bytes and returns the array into which the caller copies them. */
   public byte[] reserve(int more) {
     if (bytes.length - limit < more) {
@@ -212,7 +218,7 @@ public final class CommandBatch {
   }
 
   /** Copies an off-heap value to the end of the array, as if it had been received there. */
-  public void append(PagedBytes value) {
+  private void append(PagedBytes value) {
     value.copyTo(0, reserve(value.length()), limit, value.length());
     limit += value.length();
   }
@@ -377,6 +383,12 @@ public final class CommandBatch {
         rawEnd[command] = rawStart[command];
       }
     }
+  }
+
+  /** Takes over a reference to the complete value in place of the {@link #incomplete} one. */
+  void replaceIncomplete(PagedBytes value) {
+    paged.arriving.release();
+    paged.arriving = value;
   }
 
   boolean isReceivingLong() {

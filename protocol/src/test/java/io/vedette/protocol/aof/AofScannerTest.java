@@ -2,6 +2,9 @@ package io.vedette.protocol.aof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
@@ -133,6 +136,58 @@ class AofScannerTest {
         .isInstanceOfSatisfying(
             AofScanResult.Damaged.class,
             end -> assertThat(end.reason()).contains("another server"));
+  }
+
+  private static TestIncrAof withLargeTransaction() {
+    TestIncrAof increment = TestIncrAof.checksummed(0).command("SET", "a", "1").command("MULTI");
+    increment.command("SET", "large", "x".repeat(8 << 20));
+    for (int i = 0; i < 160; i++) {
+      increment.command("RPUSH", "list", Integer.toString(i).repeat(40_000));
+    }
+    return increment;
+  }
+
+  @Test
+  void aLargeTransactionIsDeliveredWithoutBeingBuffered() throws IOException, AofException {
+    TestIncrAof increment = withLargeTransaction().command("EXEC").close();
+    byte[] file = increment.file();
+    assertThat(Arrays.mismatch(Scan.of(file).handedOut(), increment.stream())).isEqualTo(-1);
+
+    AofScanner scanner =
+        new AofScanner(new AofCommandSplitter((_, _, _, _) -> {}, 0).skipLongerThan(1000), 0);
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long beforeBytes = threads.getCurrentThreadAllocatedBytes();
+    AofScanResult end =
+        AofReader.read(Scan.sourceOf(file, file.length, 1 << 20), scanner, 0, _ -> {});
+
+    assertThat(threads.getCurrentThreadAllocatedBytes() - beforeBytes).isLessThan(file.length);
+    assertThat(end).isInstanceOf(AofScanResult.Complete.class);
+  }
+
+  @Test
+  void noPartOfATornOrCorruptLargeTransactionIsDelivered() {
+    byte[] file = withLargeTransaction().close().command("EXEC").close().file();
+    for (int size : new int[] {5 << 20, 12 << 20, file.length - 60, file.length - 1}) {
+      Scan torn = Scan.of(file, size, 100_000);
+      assertThat(torn.end).isInstanceOf(AofScanResult.Torn.class);
+      assertThat(torn.handedOut()).asString().doesNotContain("MULTI");
+    }
+    AofScanResult.Torn torn = (AofScanResult.Torn) Scan.of(file, file.length - 1, 100_000).end;
+    byte[] cut = Arrays.copyOf(file, (int) torn.keepBytes() + torn.closingLine().length);
+    System.arraycopy(torn.closingLine(), 0, cut, (int) torn.keepBytes(), torn.closingLine().length);
+    assertThat(Scan.of(cut).end).isEqualTo(new AofScanResult.Complete(cut.length, 27));
+
+    file[1 << 20] ^= 1;
+    assertThat(Scan.of(file).end).isInstanceOf(AofScanResult.Damaged.class);
+    assertThat(Scan.of(file).handedOut()).isEmpty();
+  }
+
+  @Test
+  void aCorruptLengthLongBeforeValidBlocksIsNotTreatedAsATornTail() {
+    String value = "x".repeat(3_000_000);
+    byte[] file = TestIncrAof.checksummed(0).command("SET", "a", value).close().file();
+    file[new String(file, StandardCharsets.ISO_8859_1).indexOf("$3000000") + 1] = '9';
+    assertThat(Scan.of(file).end).isInstanceOf(AofScanResult.Damaged.class);
   }
 
   @Test

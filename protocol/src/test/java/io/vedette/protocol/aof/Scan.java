@@ -33,16 +33,25 @@ final class Scan implements AofVisitor {
     Scan scan = new Scan();
     scan.file = file;
     AofScanner scanner = new AofScanner(scan, 0, 0, untilUnixSeconds);
+    AofSource source = sourceOf(file, length, piece);
     try {
-      int at = 0;
-      while (at < length && scanner.feed(file, at, Math.min(piece, length - at))) {
-        at += Math.min(piece, length - at);
-      }
-    } catch (AofException e) {
+      while (scanner.advance(source)) {}
+      scan.end = scanner.finish(source);
+    } catch (AofException | IOException e) {
       throw new AssertionError(e);
     }
-    scan.end = scanner.finish();
     return scan;
+  }
+
+  /** Returns a source that reads at most {@code piece} bytes at a time. */
+  static AofSource sourceOf(byte[] file, int length, int piece) {
+    return new AofSource(
+        (target, position) -> {
+          int count = Math.min(piece, target.remaining());
+          target.put(file, (int) position, count);
+          return count;
+        },
+        length);
   }
 
   /** Scans a file with {@link AofReader}. */

@@ -5,7 +5,6 @@ import io.vedette.client.ClientAccess;
 import io.vedette.client.RespClient;
 import io.vedette.protocol.aof.AofCommandSplitter;
 import io.vedette.protocol.aof.AofException;
-import io.vedette.protocol.aof.AofScanner;
 import io.vedette.protocol.resp.CommandBatch;
 import java.io.IOException;
 import java.util.HashMap;
@@ -81,13 +80,13 @@ public final class NewerWrites {
       return Optional.empty();
     }
     Places places = new Places();
-    AofScanner scanner = new AofScanner(new AofCommandSplitter(places, 0), sharedBytes);
+    AofCommandSplitter commands = new AofCommandSplitter(places, 0);
     for (long left = endBytes - sharedBytes; left > 0; ) {
       byte[] piece = client.input().readNBytes((int) Math.min(PIECE_BYTES, left));
       if (piece.length == 0) {
         return Optional.empty();
       }
-      scanner.feed(piece, 0, piece.length);
+      commands.onCommands(piece, 0, piece.length, endBytes - left, endBytes - left);
       left -= piece.length;
     }
     return places.all ? Optional.empty() : Optional.of(places.written);

@@ -4,6 +4,8 @@ import io.vedette.node.log.LogReader;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.subsystem.lostwrites.OffsetTimeline.Moment;
 import io.vedette.offheap.PagedBytes;
+import io.vedette.protocol.aof.AofSource;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,5 +45,29 @@ record DivergedLogTail(List<Moment> moments, List<Piece> pieces) {
     }
     kept.abandon();
     return new DivergedLogTail(moments, pieces);
+  }
+
+  /** Returns the pieces as one file of commands. */
+  AofSource source() {
+    return new AofSource(this::read, pieces.stream().mapToLong(Piece::length).sum());
+  }
+
+  private int read(ByteBuffer target, long position) {
+    int before = target.position();
+    long skipped = position;
+    for (int i = 0; i < pieces.size() && target.hasRemaining(); i++) {
+      Piece piece = pieces.get(i);
+      if (skipped < piece.length) {
+        int from = piece.from + (int) skipped;
+        int count = Math.min(piece.length - (int) skipped, target.remaining());
+        if (piece.pages == null) {
+          target.put(piece.array, from, count);
+        } else {
+          piece.pages.visit(from, count, target::put);
+        }
+      }
+      skipped = Math.max(0, skipped - piece.length);
+    }
+    return target.position() > before ? target.position() - before : -1;
   }
 }

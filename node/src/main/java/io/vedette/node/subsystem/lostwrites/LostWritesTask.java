@@ -3,9 +3,8 @@ package io.vedette.node.subsystem.lostwrites;
 import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.subsystem.aof.backlog.AofBacklogReader;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
-import io.vedette.node.subsystem.lostwrites.DivergedLogTail.Piece;
-import io.vedette.protocol.aof.AofCommandSplitter;
 import io.vedette.protocol.aof.AofException;
+import io.vedette.protocol.aof.AofReader;
 import io.vedette.protocol.aof.AofScanner;
 import io.vedette.protocol.aof.LostWritesHeader;
 import java.io.IOException;
@@ -13,9 +12,6 @@ import java.util.Optional;
 
 /** Saves one set of lost writes to a file. Uses blocking I/O. */
 final class LostWritesTask {
-  /** The size of the pieces in which large values are copied. */
-  private static final int COPIED_BYTES = 64 * 1024;
-
   private LostWritesTask() {}
 
   /** The message for the shard. */
@@ -39,7 +35,7 @@ final class LostWritesTask {
           !tail.moments().isEmpty() && tail.moments().getFirst().offset() <= head.sharedBytes();
       if (!inMemory && files.isPresent()) {
         try {
-          AofBacklogReader.show(files.get(), head.sharedBytes(), new AofCommandSplitter(text, 0));
+          AofBacklogReader.show(files.get(), head.sharedBytes(), text.splitter(0));
         } catch (IOException _) {
           // Bytes that cannot be read from the files count as missing.
         }
@@ -51,21 +47,9 @@ final class LostWritesTask {
 
     private void showMemory(LostWritesWriter text) throws IOException {
       OffsetTimeline.Moment first = tail.moments().getFirst();
-      AofScanner scanner =
-          new AofScanner(new AofCommandSplitter(text, first.database()), first.offset());
-      byte[] copied = new byte[COPIED_BYTES];
+      AofScanner scanner = new AofScanner(text.splitter(first.database()), first.offset());
       try {
-        for (Piece piece : tail.pieces()) {
-          if (piece.pages() == null) {
-            scanner.feed(piece.array(), piece.from(), piece.length());
-            continue;
-          }
-          for (int done = 0; done < piece.length(); done += COPIED_BYTES) {
-            int part = Math.min(COPIED_BYTES, piece.length() - done);
-            piece.pages().copyTo(piece.from() + done, copied, 0, part);
-            scanner.feed(copied, 0, part);
-          }
-        }
+        AofReader.read(tail.source(), scanner, 0, _ -> {});
       } catch (AofException e) {
         throw new IOException(e.getMessage(), e);
       }

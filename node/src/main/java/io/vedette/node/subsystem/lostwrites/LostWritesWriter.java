@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.lostwrites;
 
 import io.vedette.node.subsystem.lostwrites.OffsetTimeline.Moment;
+import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.aof.AofAnnotation;
 import io.vedette.protocol.aof.AofCommandSplitter;
 import io.vedette.protocol.command.CommandSpec;
@@ -19,6 +20,7 @@ import java.util.List;
  */
 final class LostWritesWriter implements AofCommandSplitter.Listener {
   private static final int NONE = -1;
+  private static final int COPIED_BYTES = 64 * 1024;
 
   private final OutputStream out;
   private final List<Moment> moments;
@@ -45,9 +47,19 @@ final class LostWritesWriter implements AofCommandSplitter.Listener {
     this.maxBytes = maxBytes;
   }
 
+  /** Returns a visitor that feeds this writer, and buffers no command that is too long to save. */
+  AofCommandSplitter splitter(int selectedDatabase) {
+    return new AofCommandSplitter(this, selectedDatabase).skipLongerThan(maxBytes);
+  }
+
+  @Override
+  public void skipped(long endOffset) {
+    full |= endOffset > reached;
+  }
+
   @Override
   public void command(CommandBatch batch, int command, int inDatabase, long streamOffset) {
-    int length = batch.rawEnd(command) - batch.rawStart(command);
+    long length = batch.wireBytes(command);
     if (streamOffset < reached) {
       return;
     }
@@ -67,12 +79,29 @@ final class LostWritesWriter implements AofCommandSplitter.Listener {
         database = inDatabase;
         write(CommandText.of("SELECT", Integer.toString(inDatabase)));
       }
-      out.write(batch.bytes(), batch.rawStart(command), length);
+      writeCommand(batch, command);
       writtenBytes += length;
       writes++;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private void writeCommand(CommandBatch batch, int command) throws IOException {
+    int from = batch.rawStart(command);
+    int large = batch.largeArgument(command);
+    if (large != 0) {
+      out.write(batch.bytes(), from, batch.offset(command, large) - from);
+      from = batch.offset(command, large);
+      PagedBytes value = batch.pages(command, large);
+      byte[] piece = new byte[COPIED_BYTES];
+      for (int done = 0; done < value.length(); done += piece.length) {
+        int count = Math.min(piece.length, value.length() - done);
+        value.copyTo(done, piece, 0, count);
+        out.write(piece, 0, count);
+      }
+    }
+    out.write(batch.bytes(), from, batch.rawEnd(command) - from);
   }
 
   private static boolean isWrite(CommandBatch batch, int command) {

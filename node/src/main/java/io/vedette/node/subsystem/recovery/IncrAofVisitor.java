@@ -4,10 +4,9 @@ import io.vedette.node.engine.execution.AofReplayer;
 import io.vedette.protocol.aof.AofAnnotation;
 import io.vedette.protocol.aof.AofException;
 import io.vedette.protocol.aof.AofVisitor;
+import io.vedette.protocol.resp.CommandAssembler;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ProtocolException;
-import io.vedette.protocol.resp.RequestParser;
-import io.vedette.protocol.resp.RespLimits;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -23,9 +22,14 @@ final class IncrAofVisitor implements AofVisitor {
 
   private final AofReplayer executor;
   private final int databases;
-  private final RequestParser parser = new RequestParser();
-  private CommandBatch batch = new CommandBatch();
-  private CommandBatch spare = new CommandBatch();
+  private final CommandAssembler assembler = new CommandAssembler().enableLargeValues();
+
+  /** The commands that are being executed. */
+  private CommandBatch batch;
+
+  /** The bytes that were received of the incomplete command. */
+  private long partialBytes;
+
   private int database;
   private long executed;
   private AofAnnotation.History history;
@@ -51,50 +55,34 @@ final class IncrAofVisitor implements AofVisitor {
   @Override
   public void onCommands(byte[] bytes, int offset, int length, long filePosition, long streamOffset)
       throws AofException {
-    long start = filePosition;
-    int end = offset + length;
-    for (int at = offset; at < end; ) {
-      int slice = Math.min(SLICE_BYTES, end - at);
-      batch.append(bytes, at, slice);
-      at += slice;
+    long start = filePosition - partialBytes;
+    for (int done = 0; done < length; done += SLICE_BYTES) {
       try {
-        parser.parse(batch, RespLimits.AUTHENTICATED);
+        batch = assembler.append(bytes, offset + done, Math.min(SLICE_BYTES, length - done));
       } catch (ProtocolException e) {
         throw new AofException(e.getMessage() + ", in the commands starting at byte " + start);
       }
-      executeBatch(start);
-      start += batch.size() == 0 ? 0 : batch.rawEnd(batch.size() - 1);
-      keepPartial();
+      start = executeBatch(start);
+      assembler.dropComplete();
     }
-    if (batch.hasPartial()) {
-      throw new AofException("incomplete command starting at byte " + start);
-    }
+    partialBytes = filePosition + length - start;
   }
 
-  private void keepPartial() {
-    CommandBatch done = batch;
-    if (!done.hasPartial()) {
-      done.clear(SLICE_BYTES * 4);
-    } else if (done.size() > 0) {
-      done.movePartialTo(spare);
-      done.clear(SLICE_BYTES * 4);
-      batch = spare;
-      spare = done;
-    }
-  }
-
-  private void executeBatch(long start) throws AofException {
+  /** Executes the commands that begin at a file position, and returns the position after them. */
+  private long executeBatch(long start) throws AofException {
+    long position = start;
     int commands = batch.size();
     for (int i = 0; i < commands; i++) {
       if (i % LOOK_AHEAD_COMMANDS == 0) {
         executor.lookAhead(batch, i, Math.min(commands, i + LOOK_AHEAD_COMMANDS), database);
       }
       if (!executeOne(i)) {
-        throw new AofException(
-            "Unknown command '" + text(i) + "' at byte " + (start + batch.rawStart(i)));
+        throw new AofException("Unknown command '" + text(i) + "' at byte " + position);
       }
+      position += batch.wireBytes(i);
       executed++;
     }
+    return position;
   }
 
   private boolean executeOne(int command) throws AofException {

@@ -106,6 +106,29 @@ class LostWritesTest {
   }
 
   @Test
+  void aCommandAboveTheSizeLimitEndsTheFileAndCountsAsMissing() throws Exception {
+    tick(1);
+    log.resizeBacklog(10 * MUCH);
+    write(0, "SET", "huge", "v".repeat(3_000_000));
+    long shared = log.offset();
+    write(0, "SET", "saved", LONG);
+    long savedOffset = log.offset();
+    write(0, "RPUSH", "huge", "v".repeat(3_000_000));
+    write(0, "SET", "later", "1");
+    LostWritesHeader head =
+        new LostWritesHeader(Instant.EPOCH, "host:1", "id", shared, log.offset(), 0, 0);
+    DivergedLogTail tail = DivergedLogTail.of(log, moments, 0, Long.MAX_VALUE);
+
+    LostWritesDirectory.Kept kept =
+        new LostWritesDirectory(directory, MUCH)
+            .keep(
+                head, tail.moments(), new LostWritesTask.Loss(head, tail, Optional.empty())::show);
+
+    assertThat(body(kept)).endsWith(text("SELECT", "0") + text("SET", "saved", LONG));
+    assertThat(kept.missingBytes()).isEqualTo(log.offset() - savedOffset);
+  }
+
+  @Test
   void heartbeatsDoNotCountAsLostWrites() throws IOException {
     write(0, "SET", "k", "v");
     tick(1);

@@ -23,13 +23,10 @@ import java.util.List;
  * skipping annotations. Uses blocking I/O; confined to one thread at a time.
  */
 public final class AofBacklogReader implements AutoCloseable {
-  private static final int BLOCK_BYTES = 256 * 1024;
-
   private record Part(FileChannel channel, long start) {}
 
   private final BacklogRange range;
   private final List<Part> parts = new ArrayList<>();
-  private final ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
   private final ByteArrayOutputStream piece = new ByteArrayOutputStream();
   private AofScanner scanner;
   private long position;
@@ -142,10 +139,10 @@ public final class AofBacklogReader implements AutoCloseable {
   }
 
   private void readNextBlock() throws IOException {
-    block.clear();
-    boolean more = parts.getFirst().channel().read(block) >= 0;
+    boolean more;
     try {
-      more = more && scanner.feed(block.array(), 0, block.position());
+      // The file may still be growing.
+      more = scanner.advance(new AofSource(parts.getFirst().channel()::read, Long.MAX_VALUE));
     } catch (AofException e) {
       throw new IOException(e.getMessage(), e);
     }

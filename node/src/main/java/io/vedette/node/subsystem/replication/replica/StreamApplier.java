@@ -5,10 +5,7 @@ import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.subsystem.replication.common.LocalPersistence;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
-import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyVisitor;
-import io.vedette.protocol.resp.RequestParser;
-import io.vedette.protocol.resp.RespLimits;
 import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
 
@@ -22,9 +19,6 @@ import java.nio.charset.StandardCharsets;
  * bytes.
  */
 public final class StreamApplier {
-  /** Enough for the MULTI block around a batch of exactly-once writes, and its index. */
-  private static final int KEEP_HELD_BYTES = 128 * 1024;
-
   private static final int MAX_REQUEST_BYTES = 32;
   private static final long NO_CALLBACK_OFFSET = Long.MAX_VALUE;
 
@@ -33,8 +27,11 @@ public final class StreamApplier {
 
   private final ReplicationLog log;
   private final ReplicatedCommandExecutor executor;
-  private final RequestParser parser = new RequestParser();
-  private CommandBatch held = new CommandBatch();
+  private final HeldTransaction held = new HeldTransaction();
+
+  /** The database that the commands which {@link #supports} has checked end with. */
+  private int checkedDatabase;
+
   private int database;
   private boolean acknowledgementWanted;
   private boolean ackEachRequested;
@@ -52,19 +49,6 @@ public final class StreamApplier {
         @Override
         public void pages(PagedBytes pages, int from, int length) {
           log.appendRaw(pages);
-        }
-      };
-
-  private final ReplyVisitor heldCommandCollector =
-      new ReplyVisitor() {
-        @Override
-        public void bytes(byte[] bytes, int offset, int length) {
-          held.append(bytes, offset, length);
-        }
-
-        @Override
-        public void pages(PagedBytes pages, int from, int length) {
-          held.append(pages);
         }
       };
 
@@ -92,22 +76,33 @@ public final class StreamApplier {
 
   private void applyAndHold(CommandBatch batch) {
     int first = 0;
-    if (held.bufferedBytes() > 0) {
+    if (!held.isEmpty()) {
       int exec = nextExec(batch, 0);
-      first = Math.min(exec + 1, batch.size());
-      batch.visit(0, endOf(batch, first), heldCommandCollector);
-      if (exec == batch.size()) {
-        // Parsing the held bytes for every batch would take quadratic time.
+      if (!supports(batch, 0, exec)) {
+        held.clear();
         return;
       }
-      applyHeld();
-    }
-    if (unsupported == null) {
-      int applied = applyWhole(batch, first);
-      int complete = endOf(batch, batch.size());
-      if (applied < complete && unsupported == null) {
-        batch.visit(applied, complete, heldCommandCollector);
+      if (exec == batch.size()) {
+        batch.visit(0, endOf(batch, exec), held);
+        return;
       }
+      if (batch.wireBytes(exec) == 0) {
+        // An inline command has no raw bytes, so the log would lack the end of the transaction.
+        unsupported = "inline EXEC";
+        held.clear();
+        return;
+      }
+      first = exec + 1;
+      held.drainTo(part -> applyPart(part, part.size()));
+      applyPart(batch, first);
+      if (log.offset() >= callbackOffset) {
+        runOffsetCallback();
+      }
+    }
+    int applied = applyWhole(batch, first);
+    int complete = endOf(batch, batch.size());
+    if (applied < complete && unsupported == null) {
+      batch.visit(applied, complete, held);
     }
   }
 
@@ -116,20 +111,14 @@ public final class StreamApplier {
     return commands == 0 ? 0 : batch.rawEnd(commands - 1);
   }
 
-  /** Applies the held transaction, which has received its EXEC. */
-  private void applyHeld() {
-    try {
-      parser.parse(held, RespLimits.AUTHENTICATED);
-      if (applyWhole(held, 0) == 0 && unsupported == null) {
-        // An inline command has no raw bytes, so it was not copied.
-        unsupported = "inline EXEC";
+  /** Executes and logs the first commands of a batch, which belong to a complete transaction. */
+  private void applyPart(CommandBatch batch, int commands) {
+    for (int i = 0; i < commands; i++) {
+      if (!is(batch, i, 0, "MULTI") && !is(batch, i, 0, "EXEC")) {
+        one(batch, i);
       }
-    } catch (ProtocolException e) {
-      throw new IllegalStateException(
-          "cannot parse commands that were parsed successfully before", e);
-    } finally {
-      held.clear(KEEP_HELD_BYTES);
     }
+    batch.visit(0, endOf(batch, commands), intoLog);
   }
 
   /**
@@ -140,9 +129,10 @@ public final class StreamApplier {
     int applied = logged;
     int next = first;
     while (next < batch.size()) {
+      checkedDatabase = database;
       if (is(batch, next, 0, "MULTI")) {
         int exec = nextExec(batch, next + 1);
-        if (exec == batch.size() || !supports(batch, next + 1, exec)) {
+        if (!supports(batch, next + 1, exec) || exec == batch.size()) {
           break;
         }
         for (int i = next + 1; i < exec; i++) {
@@ -203,17 +193,16 @@ public final class StreamApplier {
 
   /** Checked before the first command of a transaction runs, because nothing can be undone. */
   private boolean supports(CommandBatch batch, int from, int to) {
-    int selected = database;
     for (int i = from; i < to; i++) {
       boolean isSelect = isSelect(batch, i);
       if (isSelect) {
-        selected = number(batch, i, 1);
+        checkedDatabase = number(batch, i, 1);
       } else if (isLinkControl(batch, i)) {
         continue;
       }
       // Check the database for every write, because a snapshot can select it without a SELECT.
-      if (!executor.hasDatabase(selected)) {
-        unsupported = "SELECT " + selected;
+      if (!executor.hasDatabase(checkedDatabase)) {
+        unsupported = "SELECT " + checkedDatabase;
         return false;
       }
       if (!isSelect && !executor.supports(batch, i)) {
@@ -331,7 +320,7 @@ public final class StreamApplier {
 
   /** Drops a partial transaction when the link ends. It is resent, or was never committed. */
   public void dropUnfinished() {
-    held.clear(KEEP_HELD_BYTES);
+    held.clear();
   }
 
   /** Resets the state after a snapshot load, with the stream's selected database. */

@@ -214,6 +214,42 @@ class StreamApplierTest {
   }
 
   @Test
+  void aHeldTransactionIsCopiedOnlyOnceAndSharesItsLargeValues() throws ProtocolException {
+    CommandBatch batch = new CommandBatch().enableLargeValues();
+    String part =
+        resp("RPUSH list " + "v".repeat(10_000)).repeat(10)
+            + resp("SET key " + "v".repeat(500_000));
+    batch.append(part.getBytes(StandardCharsets.US_ASCII), 0, part.length());
+    new RequestParser().parse(batch, RespLimits.AUTHENTICATED);
+    feed(resp("MULTI"), 1000);
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long beforeBytes = threads.getCurrentThreadAllocatedBytes();
+
+    for (int i = 0; i < 100; i++) {
+      applier.apply(batch);
+    }
+    assertThat(executed).isEmpty();
+    assertThat(log.offset()).isZero();
+    feed(resp("EXEC"), 1000);
+
+    // The short values have 10 MB.
+    assertThat(threads.getCurrentThreadAllocatedBytes() - beforeBytes).isLessThan(20_000_000);
+    assertThat(executed).hasSize(1100);
+    assertThat(log.offset()).isEqualTo(100L * part.length() + resp("MULTI", "EXEC").length());
+    assertThat(batch.pages(10, 2).isUnshared()).isFalse();
+    log.restart(0);
+    assertThat(batch.pages(10, 2).isUnshared()).isTrue();
+  }
+
+  @Test
+  void appliesNothingOfAHeldTransactionWithAnUnsupportedCommand() throws ProtocolException {
+    assertThat(feed(resp("MULTI", "SET a", "XADD s", "SET b", "EXEC"), 5)).isEqualTo("XADD");
+    assertThat(feed(resp("MULTI", "SET a", "SELECT 16", "EXEC"), 5)).isEqualTo("SELECT 16");
+    assertThat(executed).isEmpty();
+    assertThat(log.offset()).isZero();
+  }
+
+  @Test
   void aBatchThatCompletesATransactionIsNotCopied() throws ProtocolException {
     StreamApplier counting =
         new StreamApplier(
