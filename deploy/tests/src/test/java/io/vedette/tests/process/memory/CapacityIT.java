@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cluster.process.Launcher;
 import io.vedette.testkit.Checkout;
+import io.vedette.tests.process.memory.CapacityTarget.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -30,6 +32,9 @@ class CapacityIT {
   /** The largest size varies with the timing of garbage collections. */
   private static final int TESTED_PERCENT = 75;
 
+  /** Faults of a replica or a restart show only near the limit of the master. */
+  private static final int LARGEST_WRITES_PERCENT = 90;
+
   /** A size enters the table only if it leaves room for the socket buffers that a cgroup counts. */
   private static final long MARGIN_BYTES = WRITES_TABLE ? 16L << 20 : 0;
 
@@ -37,43 +42,71 @@ class CapacityIT {
       Launcher.of(
           Path.of(System.getProperty("capacity.release", Launcher.checkout().toString()))
               .toAbsolutePath());
-  private static final CapacityTarget SERVER = new CapacityTarget(LAUNCHER, false, MARGIN_BYTES);
-  private static final CapacityTarget PROXY = new CapacityTarget(LAUNCHER, true, MARGIN_BYTES);
+  private static final CapacityTarget SERVER =
+      new CapacityTarget(LAUNCHER, Kind.SERVER, MARGIN_BYTES);
+  private static final CapacityTarget PROXY =
+      new CapacityTarget(LAUNCHER, Kind.PROXY, MARGIN_BYTES);
+  private static final CapacityTarget DURABLE =
+      new CapacityTarget(LAUNCHER, Kind.DURABLE, MARGIN_BYTES);
 
   @AfterAll
   static void stopProcesses() {
     SERVER.close();
     PROXY.close();
+    DURABLE.close();
   }
 
   @ParameterizedTest
   @EnumSource
   void worksAtTheSizeOfEarlierReleases(LargeOperation operation) throws Exception {
+    try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+      Future<?> atServer = thread.submit(() -> run(SERVER, operation, TESTED_PERCENT));
+      run(PROXY, operation, TESTED_PERCENT);
+      atServer.get();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SCRIPT_WRITES", "SET_AND_GET"})
+  void theLargestWritesReachAReplicaAndSurviveARestart(LargeOperation operation)
+      throws IOException {
+    run(DURABLE, operation, LARGEST_WRITES_PERCENT);
+  }
+
+  @Tag("release")
+  @ParameterizedTest
+  @EnumSource(
+      names = {"SCRIPT_WRITES", "SET_AND_GET"},
+      mode = EnumSource.Mode.EXCLUDE)
+  void otherOperationsReachAReplicaAndSurviveARestart(LargeOperation operation) throws IOException {
+    run(DURABLE, operation, TESTED_PERCENT);
+  }
+
+  /** Tests or measures a cell of the table, and returns its size. */
+  private static int run(CapacityTarget target, LargeOperation operation, int percent)
+      throws IOException {
+    int knownSize = raise(operation, target.kind(), 0);
+    if (WRITES_TABLE) {
+      return raise(operation, target.kind(), measure(target, operation, knownSize));
+    }
+    assertThat(target.attempt(operation, knownSize * percent / 100)).isEmpty();
+    return knownSize;
+  }
+
+  /** Raises a cell of the table to at least this size, and returns the cell. */
+  private static synchronized int raise(LargeOperation operation, Kind kind, int size)
+      throws IOException {
     List<String> lines = new ArrayList<>(Files.readAllLines(TABLE));
     int row = lines.stream().map(line -> line.split(" ")[0]).toList().indexOf(operation.name());
     assertThat(row).as("the row of %s in %s", operation, TABLE).isNotNegative();
     String[] cells = lines.get(row).split(" +");
-    int serverSize = Integer.parseInt(cells[1]);
-    int proxySize = Integer.parseInt(cells[2]);
-    try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
-      Future<Integer> atServer = thread.submit(() -> run(SERVER, operation, serverSize));
-      int atProxy = run(PROXY, operation, proxySize);
-      lines.set(
-          row, String.format(Locale.ROOT, "%-22s %6s %6s", operation, atServer.get(), atProxy));
-    }
-    if (WRITES_TABLE) {
+    int knownSize = Integer.parseInt(cells[kind.ordinal() + 1]);
+    if (size > knownSize) {
+      cells[kind.ordinal() + 1] = Integer.toString(size);
+      lines.set(row, String.format(Locale.ROOT, "%-22s %6s %6s %8s", (Object[]) cells));
       Files.write(TABLE, lines);
     }
-  }
-
-  /** Tests or measures a cell of the table, and returns its size. */
-  private static int run(CapacityTarget target, LargeOperation operation, int knownSize)
-      throws IOException {
-    if (WRITES_TABLE) {
-      return measure(target, operation, knownSize);
-    }
-    assertThat(target.attempt(operation, knownSize * TESTED_PERCENT / 100)).isEmpty();
-    return knownSize;
+    return Math.max(size, knownSize);
   }
 
   /** Returns the largest size that works, to within a tenth, but at least the known size. */

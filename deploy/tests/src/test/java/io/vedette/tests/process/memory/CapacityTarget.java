@@ -5,6 +5,7 @@ import static io.vedette.tests.process.Installation.bash;
 
 import io.vedette.client.Address;
 import io.vedette.client.Await;
+import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterStateFile.Running;
@@ -19,7 +20,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,6 +32,14 @@ import java.util.Optional;
  * stays within its memory limit. No cgroup enforces the limit.
  */
 final class CapacityTarget implements AutoCloseable {
+  /** The columns of the capacity table, in order. */
+  enum Kind {
+    SERVER,
+    PROXY,
+    /** A server whose replica, and whose restart from the AOF, must reach the same data. */
+    DURABLE
+  }
+
   private static final long LIMIT_BYTES = 512L << 20;
   private static final long MAX_IDLE_BYTES = 240L << 20;
 
@@ -37,18 +49,24 @@ final class CapacityTarget implements AutoCloseable {
   private static final int MB = 1_000_000;
 
   private final Launcher launcher;
-  private final boolean hasProxy;
+  private final Kind kind;
   private final long marginBytes;
   private final Map<ProcessId, Path> logs = new LinkedHashMap<>();
   private Address address;
   private Address master;
   private ProcessId dataProcess;
+  private TestServer server;
+  private TestServer replica;
   private Runnable shutdown;
 
-  CapacityTarget(Launcher launcher, boolean hasProxy, long marginBytes) {
+  CapacityTarget(Launcher launcher, Kind kind, long marginBytes) {
     this.launcher = launcher.withJvmOptions("-XX:MaxRAM=" + LIMIT_BYTES);
-    this.hasProxy = hasProxy;
+    this.kind = kind;
     this.marginBytes = marginBytes;
+  }
+
+  Kind kind() {
+    return kind;
   }
 
   /** Runs an operation, and returns why it failed. */
@@ -61,17 +79,83 @@ final class CapacityTarget implements AutoCloseable {
     } catch (IOException e) {
       problem = Optional.of(label + e.getMessage());
     }
-    try (RespClient client = Servers.connect(address)) {
-      long peakBytes = checkMemory();
+    try {
+      long peakBytes =
+          checkMemory(logs.keySet().stream().filter(id -> !isReplica(id)).toList(), marginBytes);
+      if (kind == Kind.DURABLE) {
+        peakBytes = Math.max(peakBytes, requireCopies(label));
+      }
       System.out.println(problem.orElse(label + "works") + "; peak MiB: " + (peakBytes >> 20));
-      client.require("FLUSHALL");
-      Servers.call(master, "MEMORY", "PURGE");
+      try (RespClient client = Servers.connect(address)) {
+        client.require("FLUSHALL");
+        Servers.call(master, "MEMORY", "PURGE");
+        if (kind == Kind.DURABLE) {
+          Servers.rewrite(client);
+          Servers.follow(replica.address(), address);
+        }
+      }
     } catch (IOException e) {
       problem = Optional.of(label + e.getMessage());
       System.out.println(problem.get());
       close();
     }
     return problem;
+  }
+
+  private boolean isReplica(ProcessId process) {
+    return kind == Kind.DURABLE && process.equals(replica.process());
+  }
+
+  /** A write that the server has survived must reach its copies, whatever its size. */
+  private long requireCopies(String label) {
+    try {
+      return checkReplicaAndRestart();
+    } catch (IOException | RuntimeException | AssertionError e) {
+      close();
+      throw new AssertionError(label + e.getMessage(), e);
+    }
+  }
+
+  /** Compares the replica's data and the reloaded data with the server's, and returns the peak. */
+  private long checkReplicaAndRestart() throws IOException {
+    try (RespClient client = server.connect()) {
+      // The waits cover this connection's writes, and thus all earlier ones.
+      client.require("SET", "last", "write");
+      Await.until(Servers.WAIT_TIMEOUT, () -> !replica.process().isAlive() || isReplicated(client));
+      client.require("WAITAOF", "1", "0", "0");
+    }
+    long peakBytes = checkMemory(List.of(replica.process()), 0);
+    String digest = Servers.digest(address);
+    requireDigest(replica, digest, "the replica");
+    if (!Servers.info(address, "stats").get("sync_full").equals("1")) {
+      throw new IOException("the replica has needed another full resync");
+    }
+    Servers.call(replica.address(), "REPLICAOF", "NO", "ONE");
+    Servers.call(replica.address(), "FLUSHALL");
+    Servers.call(replica.address(), "MEMORY", "PURGE");
+
+    Path log = logs.remove(dataProcess);
+    server = server.again();
+    dataProcess = server.process();
+    logs.put(dataProcess, log);
+    peakBytes = Math.max(peakBytes, checkMemory(List.of(dataProcess), 0));
+    requireDigest(server, digest, "the restarted server");
+    return peakBytes;
+  }
+
+  private static boolean isReplicated(RespClient client) {
+    try {
+      return client.require("WAIT", "1", "1000").equals(new Reply.Number(1));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void requireDigest(TestServer copy, String digest, String name)
+      throws IOException {
+    if (!Servers.digest(copy.address()).equals(digest)) {
+      throw new IOException(name + " has other data");
+    }
   }
 
   /** Makes the result independent of the previous operation's garbage. */
@@ -87,14 +171,15 @@ final class CapacityTarget implements AutoCloseable {
 
   private boolean hasShrunk() {
     try {
-      return Servers.residentBytes(dataProcess) < MAX_IDLE_BYTES;
+      return Servers.residentBytes(dataProcess) < MAX_IDLE_BYTES
+          && (kind != Kind.DURABLE || Servers.residentBytes(replica.process()) < MAX_IDLE_BYTES);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private void start() {
-    if (hasProxy) {
+  private void start() throws IOException {
+    if (kind == Kind.PROXY) {
       TestDeployment cluster = Servers.onFreePort(this::startCluster);
       shutdown = cluster::close;
       address = cluster.proxy();
@@ -106,14 +191,30 @@ final class CapacityTarget implements AutoCloseable {
         }
       }
     } else {
-      TestServer server =
-          TestServer.startIn(launcher, TestDirectory.of("capacity-server"), "--save", "");
-      shutdown = server::close;
+      // A rewrite would replace the commands in the AOF by a snapshot.
+      String appendOnly = kind == Kind.DURABLE ? "yes" : "no";
+      server =
+          startServer(
+              "capacity-" + this, "--appendonly", appendOnly, "--auto-aof-rewrite-percentage", "0");
+      shutdown = () -> server.close();
       address = server.address();
       master = address;
       dataProcess = server.process();
-      logs.put(dataProcess, server.directory().resolve("server.log"));
+      if (kind == Kind.DURABLE) {
+        replica = startServer("capacity-replica");
+        shutdown = () -> List.of(server, replica).forEach(TestServer::close);
+        Servers.follow(replica.address(), address);
+      }
     }
+  }
+
+  private TestServer startServer(String name, String... directives) {
+    List<String> all = new ArrayList<>(List.of("--save", "", "--enable-debug-command", "yes"));
+    all.addAll(List.of(directives));
+    TestServer started =
+        TestServer.startIn(launcher, TestDirectory.of(name), all.toArray(String[]::new));
+    logs.put(started.process(), started.directory().resolve("server.log"));
+    return started;
   }
 
   /** Uses the release's own {@code up}, because it may not know today's directives. */
@@ -132,15 +233,15 @@ final class CapacityTarget implements AutoCloseable {
   }
 
   /** Returns the highest peak of a process, or throws if a process has run out of memory. */
-  private long checkMemory() throws IOException {
+  private long checkMemory(List<ProcessId> processes, long spareBytes) throws IOException {
     long maxBytes = 0;
-    for (Map.Entry<ProcessId, Path> entry : logs.entrySet()) {
-      Path log = entry.getValue();
-      if (!entry.getKey().isAlive() || Files.readString(log).contains("OutOfMemoryError")) {
+    for (ProcessId process : processes) {
+      Path log = logs.get(process);
+      if (!process.isAlive() || Files.readString(log).contains("OutOfMemoryError")) {
         throw new IOException("a process has exited or exhausted its heap; see " + log);
       }
-      maxBytes = Math.max(maxBytes, peakBytes(entry.getKey()));
-      if (maxBytes > LIMIT_BYTES - marginBytes) {
+      maxBytes = Math.max(maxBytes, peakBytes(process));
+      if (maxBytes > LIMIT_BYTES - spareBytes) {
         throw new IOException("a process has used " + (maxBytes >> 20) + " MiB; see " + log);
       }
     }
@@ -161,6 +262,6 @@ final class CapacityTarget implements AutoCloseable {
 
   @Override
   public String toString() {
-    return hasProxy ? "proxy" : "server";
+    return kind.name().toLowerCase(Locale.ROOT);
   }
 }

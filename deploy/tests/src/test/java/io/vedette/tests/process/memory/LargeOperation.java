@@ -13,9 +13,10 @@ import java.util.function.IntFunction;
 
 /** The rows of the capacity table. Each runs on an empty database, with a payload of any size. */
 enum LargeOperation {
-  // These two fill the heap, so they run before a node's memory outside the heap has grown.
+  // These three fill the heap, so they run before a node's memory outside the heap has grown.
   MULTI_ALL_SHARDS,
   SCRIPT,
+  SCRIPT_WRITES,
   SET_AND_GET,
   HSET_VALUE,
   RPUSH_ARGUMENTS,
@@ -34,6 +35,7 @@ enum LargeOperation {
   private static final int ELEMENTS_PER_COMMAND = 50;
   private static final int SMALL_COMMAND_BYTES = 50;
   private static final int COMMANDS_PER_BATCH = 1000;
+  private static final int SCRIPT_VALUE_BYTES = 100_000;
   private static final int SUBSCRIBERS = 20;
   private static final String KEY = "{a}source";
   private static final String TARGET = "{a}target";
@@ -97,6 +99,14 @@ enum LargeOperation {
         case SCRIPT -> {
           add(client, "RPUSH", count, ELEMENTS_PER_COMMAND);
           expect(client, count, "EVAL", "return #redis.call('LRANGE', KEYS[1], 0, -1)", "1", KEY);
+        }
+        case SCRIPT_WRITES -> {
+          String script =
+              "local value = string.rep('x', ARGV[1])"
+                  + " for i = 1, ARGV[2] do redis.call('RPUSH', KEYS[1], value) end"
+                  + " return redis.call('LLEN', KEYS[1])";
+          int values = bytes / SCRIPT_VALUE_BYTES;
+          expect(client, values, "EVAL", script, "1", KEY, "" + SCRIPT_VALUE_BYTES, "" + values);
         }
         case PUBLISH -> publish(address, client, bytes);
       }
