@@ -35,6 +35,15 @@ public record AofAtShutdown(long epoch, long writtenOffset, long offset) {
     }
   }
 
+  /** Deletes the record once the start has chosen its files. */
+  static void delete(Path aofDirectory) {
+    try {
+      Files.deleteIfExists(file(aofDirectory));
+    } catch (IOException _) {
+      // An outdated record applies only to a snapshot from before it.
+    }
+  }
+
   private static Path file(Path aofDirectory) {
     return aofDirectory.resolveSibling("aof-at-shutdown");
   }

@@ -242,6 +242,7 @@ final class AofFiles {
   }
 
   private AofManifest reopen(AofTask.Reopen task) throws IOException {
+    inventory.requireUnchanged(task.manifest().toLoad());
     activate(task.manifest());
     Path path = directory.resolve(task.manifest().lastIncrement().orElseThrow().name());
     use(IncrAofFile.reopen(path, task.validBytes(), task.offset(), fsyncs::incrementAndGet));

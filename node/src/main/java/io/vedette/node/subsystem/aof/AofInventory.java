@@ -4,9 +4,11 @@ import io.vedette.protocol.aof.AofException;
 import io.vedette.protocol.aof.AofFile;
 import io.vedette.protocol.aof.AofManifest;
 import io.vedette.runtime.file.DurableFile;
+import io.vedette.runtime.file.FileKeys;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +27,9 @@ final class AofInventory {
   private final String fileName;
   private final Map<String, FileStamp> own = new TreeMap<>();
 
+  /** The inodes before the load, which can take long enough for an operator to replace files. */
+  private final Map<String, Object> inodesAtStart;
+
   /** The manifest on disk; null if there is none. */
   private byte[] manifestBytes;
 
@@ -34,13 +39,26 @@ final class AofInventory {
     this.directory = directory;
     this.manifest = directory.resolve(AofManifest.fileName(fileName));
     this.fileName = fileName;
+    this.inodesAtStart = inodes();
+  }
+
+  private Map<String, Object> inodes() {
+    Map<String, Object> inodes = new TreeMap<>();
+    try {
+      for (String name : names(dataFiles())) {
+        inodes.put(name, FileKeys.of(directory.resolve(name)));
+      }
+    } catch (IOException _) {
+      // There is no directory yet.
+    }
+    return inodes;
   }
 
   /** Takes over a predecessor's leftovers, and its AOF if the start has read or superseded it. */
   void adopt(boolean hasReadFiles) throws IOException {
     reload();
     AofManifest found = onDisk();
-    isManifestOwn = hasReadFiles && !found.toLoad().isEmpty();
+    isManifestOwn = hasReadFiles && !found.toLoad().isEmpty() && inodes().equals(inodesAtStart);
     // An interrupted first AOF has no base, so a base means that its manifest was deleted.
     boolean hasBase = dataFiles().stream().anyMatch(file -> file.kind() == AofFile.Kind.BASE);
     if (isManifestOwn || manifestBytes == null && !hasBase) {
@@ -73,20 +91,21 @@ final class AofInventory {
     manifestBytes = found;
   }
 
-  /** Fails if the manifest, or one of these closed files, is missing or different. */
+  /** Fails if the manifest or the size of a closed file has changed. An exact copy does no harm. */
   void requireUnchanged(List<AofFile> closed) throws FilesChangedException {
     Path file = manifest;
     try {
       boolean isSame = Arrays.equals(DurableFile.readIfPresent(manifest), manifestBytes);
       for (int i = 0; isSame && i < closed.size(); i++) {
         file = directory.resolve(closed.get(i).name());
-        isSame = isOwn(closed.get(i).name());
+        isSame =
+            own.get(closed.get(i).name()) instanceof FileStamp it && it.bytes() == Files.size(file);
       }
       if (isSame) {
         return;
       }
-    } catch (AccessDeniedException _) {
-      // Another user has replaced the file.
+    } catch (NoSuchFileException | AccessDeniedException _) {
+      // The file is gone, or another user has replaced it.
     } catch (IOException _) {
       // An error such as a lack of file descriptors says nothing about the file.
       return;
@@ -113,12 +132,17 @@ final class AofInventory {
   }
 
   private List<String> unlisted(AofManifest next) throws IOException {
+    List<String> unlisted = new ArrayList<>();
     for (String name : List.copyOf(own.keySet())) {
-      if (!isOwn(name)) {
-        own.remove(name);
+      if (!names(next.toLoad()).contains(name)) {
+        if (isOwn(name)) {
+          unlisted.add(name);
+        } else {
+          own.remove(name);
+        }
       }
     }
-    return own.keySet().stream().filter(name -> !names(next.toLoad()).contains(name)).toList();
+    return unlisted;
   }
 
   /**

@@ -171,6 +171,9 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   @Override
   public void onStart(Optional<RecoveredState> data) {
     RecoveredAof read = data.flatMap(RecoveredState::aof).orElse(null);
+    if (isMember) {
+      AofAtShutdown.delete(own.directory);
+    }
     disk.adoptFiles(isMember || read != null || data.filter(this::supersedesAof).isPresent());
     if (read != null && read.manifest().lastIncrement().isPresent()) {
       aof.resume(

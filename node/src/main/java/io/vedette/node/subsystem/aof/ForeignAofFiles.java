@@ -6,7 +6,9 @@ import io.vedette.runtime.file.KeptFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -34,7 +36,7 @@ record ForeignAofFiles(Path manifest, byte[] manifestBytes, List<String> names) 
       if (manifestBytes != null || !names.isEmpty()) {
         Path kept = createKept();
         for (String name : names) {
-          DurableFile.install(directory.resolve(name), kept.resolve(name));
+          move(directory.resolve(name), kept.resolve(name));
         }
         warn(
             "They are kept in "
@@ -49,6 +51,17 @@ record ForeignAofFiles(Path manifest, byte[] manifestBytes, List<String> names) 
     }
   }
 
+  private static void move(Path file, Path kept) throws IOException {
+    try {
+      DurableFile.install(file, kept);
+    } catch (AtomicMoveNotSupportedException _) {
+      // The AOF's directory is on a disk of its own. A file that grows meanwhile stays there.
+      FileStamp original = FileStamp.of(file);
+      KeptFiles.copy(file, kept);
+      original.delete();
+    }
+  }
+
   private void warn(String outcome) {
     LoggerFactory.getLogger("Server")
         .warn("{} had files that this process has not loaded. {}", manifest.getParent(), outcome);
@@ -58,18 +71,26 @@ record ForeignAofFiles(Path manifest, byte[] manifestBytes, List<String> names) 
   private Path createKept() throws IOException {
     for (int number = 1; ; number++) {
       Path kept = KeptFiles.name(manifest.getParent(), number);
-      byte[] there = DurableFile.readIfPresent(kept.resolve(manifest.getFileName()));
-      if ((there == null || belongsTo(there))
-          && names.stream().noneMatch(name -> Files.exists(kept.resolve(name)))) {
+      if (!Files.exists(kept, LinkOption.NOFOLLOW_LINKS) || belongsTo(kept)) {
         DurableFile.syncDirectory(Files.createDirectories(kept).toAbsolutePath().getParent());
         return kept;
       }
     }
   }
 
-  private boolean belongsTo(byte[] keptManifest) {
-    return manifestBytes == null
-        ? names.stream().anyMatch(new String(keptManifest, StandardCharsets.ISO_8859_1)::contains)
-        : Arrays.equals(keptManifest, manifestBytes);
+  private boolean belongsTo(Path kept) {
+    if (!Files.isWritable(kept) || names.stream().map(kept::resolve).anyMatch(Files::exists)) {
+      return false;
+    }
+    try {
+      byte[] there = DurableFile.readIfPresent(kept.resolve(manifest.getFileName()));
+      return there == null
+          ? Files.isDirectory(kept)
+          : manifestBytes == null
+              ? names.stream().anyMatch(new String(there, StandardCharsets.ISO_8859_1)::contains)
+              : Arrays.equals(there, manifestBytes);
+    } catch (IOException _) {
+      return false;
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.lostwrites;
 
+import io.vedette.protocol.aof.AofFile;
 import io.vedette.runtime.file.DurableFile;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -38,17 +39,27 @@ final class ReplacedFiles {
   /** Moves the current files to the subdirectory {@value #DAMAGED_DIRECTORY}, and returns it. */
   static Path moveDamaged(Path directory, Path snapshot, Path aofDirectory) throws IOException {
     Path kept = directory.resolve(DAMAGED_DIRECTORY);
+    if (!Files.exists(snapshot)
+        && list(aofDirectory).stream().noneMatch(ReplacedFiles::isManifest)) {
+      // An earlier process has moved them, and the rest of its work must not replace them.
+      return kept;
+    }
     linkInto(kept, snapshot, aofDirectory);
     Files.deleteIfExists(snapshot);
     // The manifest goes first. Otherwise a restart could find damage again, and replace the kept
     // files.
     List<Path> aofFiles = new ArrayList<>(list(aofDirectory));
-    aofFiles.sort(Comparator.comparing(file -> !file.toString().endsWith(".manifest")));
+    aofFiles.sort(Comparator.comparing(file -> !isManifest(file)));
     for (Path file : aofFiles) {
       Files.delete(file);
       DurableFile.syncDirectory(aofDirectory);
     }
     return kept;
+  }
+
+  private static boolean isManifest(Path file) {
+    String name = file.getFileName().toString();
+    return name.endsWith(".manifest") && !name.startsWith(AofFile.TEMPORARY);
   }
 
   private static Optional<Path> linkInto(Path kept, Path snapshot, Path aofDirectory)

@@ -103,7 +103,8 @@ public final class DataLoader {
     observer.warning(
         "The append only file has been truncated since the last shutdown, and is loaded instead of"
             + " the newer snapshot, which is kept as "
-            + kept);
+            + kept
+            + ". To load that instead, stop the cluster, rename it back, and move the AOF's directory away.");
   }
 
   private RecoveredState snapshot(Keyspace keyspace) throws LoadException {

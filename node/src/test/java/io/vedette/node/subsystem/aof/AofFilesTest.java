@@ -12,6 +12,7 @@ import io.vedette.protocol.aof.AofScanResult;
 import io.vedette.protocol.aof.AofScanner;
 import io.vedette.protocol.aof.AofSource;
 import io.vedette.protocol.aof.AofVisitor;
+import io.vedette.testkit.FileSlip;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -128,6 +129,51 @@ class AofFilesTest {
     assertThat(files.takeUnlisted())
         .extracting(file -> file.path().getFileName().toString())
         .containsExactlyInAnyOrderElementsOf(own);
+  }
+
+  @Test
+  void aFileThatIsReplacedDuringTheLoadIsNotTruncated() throws Exception {
+    run(new AofTask.Prepare());
+    firstChain();
+    Path increment = directory.resolve(NAME + ".1.incr.aof");
+    long loadedBytes = Files.size(increment);
+    String backup = Files.readString(increment) + "more";
+    files = new AofFiles(directory, NAME, Optional.of(lock));
+    FileSlip.REPLACE.apply(increment, Files.writeString(directory.resolve("backup"), backup));
+    files.adopt(true);
+
+    AofManifest manifest =
+        AofManifest.parse(Files.readAllBytes(directory.resolve(AofManifest.fileName(NAME))));
+    AofTask reopen = new AofTask.Reopen(manifest, loadedBytes, stream.size());
+    assertThat(files.run(1, reopen).filesChanged()).isTrue();
+    run(new AofTask.Prepare());
+    assertThat(files.takeUnlisted()).isEmpty();
+    assertThat(increment).hasContent(backup);
+  }
+
+  @Test
+  void anExactCopyOfAClosedFileNeedsNoRepair() throws Exception {
+    run(new AofTask.Prepare());
+    firstChain();
+    Path base = directory.resolve(NAME + ".1.base.rdb");
+    FileSlip.REPLACE.apply(base, base);
+
+    run(new AofTask.Check(true));
+  }
+
+  @Test
+  void aFileInThePlaceOfAKeptDirectoryIsSkipped() throws Exception {
+    Files.writeString(directory.resolveSibling("appendonlydir.kept-1"), "in the way");
+    Files.writeString(directory.resolve(AofManifest.fileName(NAME)), "foreign");
+    run(new AofTask.Prepare());
+    run(new AofTask.Increment(chain.takeIncrement(), head(), false));
+    AofFile base = chain.takeBase();
+    Files.writeString(directory.resolve("temp-" + base.name()), "RDB");
+
+    run(new AofTask.Install(AofManifest.empty().withNextIncrement(NAME).withBase(base, 1), 0));
+
+    assertThat(directory.resolveSibling("appendonlydir.kept-2").resolve(AofManifest.fileName(NAME)))
+        .hasContent("foreign");
   }
 
   @Test

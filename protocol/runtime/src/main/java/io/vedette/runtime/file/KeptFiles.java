@@ -62,18 +62,17 @@ public final class KeptFiles {
    * so that a restart finds a file until the caller has replaced it. Blocks.
    */
   public static void keepForeign(Path file) throws IOException {
-    Path kept = nextName(file);
-    if (Files.isReadable(file) && findCopy(file).isEmpty()) {
-      copy(file, kept);
-    } else if (Files.exists(file) && !Files.isReadable(file)) {
-      DurableFile.install(file, kept);
-    } else {
-      return;
+    if (Files.exists(file) && !Files.isReadable(file)) {
+      throw new IOException(file + " was replaced by a file that is not readable; move it away");
     }
-    LOG.warn(
-        "{} is not the file that this process wrote. It is kept as {}; stop the process before you"
-            + " replace its files.",
-        file,
-        kept);
+    if (Files.exists(file) && findCopy(file).isEmpty()) {
+      Path kept = nextName(file);
+      copy(file, kept);
+      LOG.warn(
+          "{} is not the file that this process wrote. It is kept as {}; stop the process before"
+              + " you replace its files.",
+          file,
+          kept);
+    }
   }
 }

@@ -211,7 +211,7 @@ class CrashAtEveryCallSimTest {
           run.node().kill();
           edit(run, INCREMENT, content -> content + "*3\r\n$5\r\nRPU");
           run.begin();
-          restartAndRewrite(run);
+          assertOnlyNeededFiles(restartAndRewrite(run), false);
         });
   }
 
@@ -220,22 +220,29 @@ class CrashAtEveryCallSimTest {
     run(
         "damage",
         run -> {
+          // With an AOF that was set aside, a start without a manifest counts as damage too.
+          Path older = backUp(run, AOF);
           run.node().kill();
+          try {
+            Files.move(older, run.path(AOF + ".kept-1"));
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
           Path damaged = edit(run, INCREMENT, content -> content.replaceFirst("RPUSH", "LPUSH"));
           run.begin();
           run.protect(damaged);
           run.allowEmptyStart();
-          restartAndRewrite(run);
+          assertOnlyNeededFiles(restartAndRewrite(run), true);
         });
   }
 
-  private static void restartAndRewrite(CrashRun run) {
+  private static RestartedNode restartAndRewrite(CrashRun run) {
     run.node().start();
     run.writeUntil(() -> true);
     run.awaitHealthy();
     run.await(run.aof()::isManifestCommitted);
     run.rewrite();
-    assertOnlyNeededFiles(run.end(), false);
+    return run.end();
   }
 
   private static Path edit(CrashRun run, String target, UnaryOperator<String> change) {
