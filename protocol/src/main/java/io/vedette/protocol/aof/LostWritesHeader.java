@@ -22,6 +22,8 @@ import java.util.Map;
  * @param reachedBytes the replication offset that the copy had reached
  * @param writes the number of writes in the file
  * @param missingBytes the number of stream bytes that were also lost but are not in the file
+ * @param repeatedPosition the file position of the {@link RepeatedWrites}; 0 if the file has no
+ *     such list, as before release 0.11
  */
 public record LostWritesHeader(
     Instant at,
@@ -30,7 +32,8 @@ public record LostWritesHeader(
     long sharedBytes,
     long reachedBytes,
     long writes,
-    long missingBytes) {
+    long missingBytes,
+    long repeatedPosition) {
   /** Follows the timestamp in the name of a lost-writes file. */
   public static final String SUFFIX = ".aof";
 
@@ -49,6 +52,18 @@ public record LostWritesHeader(
   private static final String FORMAT = "#vedette-lost-writes ";
   private static final String VERSION = "1";
 
+  /** Creates a header without a list of repeated writes. */
+  public LostWritesHeader(
+      Instant at,
+      String master,
+      String history,
+      long sharedBytes,
+      long reachedBytes,
+      long writes,
+      long missingBytes) {
+    this(at, master, history, sharedBytes, reachedBytes, writes, missingBytes, 0);
+  }
+
   public boolean isLostToOtherSite() {
     return master.equals(OTHER_SITE);
   }
@@ -59,21 +74,22 @@ public record LostWritesHeader(
             FORMAT
                 + VERSION
                 + "\r\n#at %s\r\n#master %s\r\n#history %s\r\n#from %019d\r\n#to %019d\r\n"
-                + "#writes %019d\r\n#missing-bytes %019d\r\n",
+                + "#writes %019d\r\n#missing-bytes %019d\r\n#repeated-at %019d\r\n",
             at,
             master,
             history,
             sharedBytes,
             reachedBytes,
             writes,
-            missingBytes)
+            missingBytes,
+            repeatedPosition)
         .getBytes(StandardCharsets.ISO_8859_1);
   }
 
   /** Returns a copy with the final counts. */
-  public LostWritesHeader with(long writesInFile, long bytesNotInFile) {
+  public LostWritesHeader with(long writesInFile, long bytesNotInFile, long listPosition) {
     return new LostWritesHeader(
-        at, master, history, sharedBytes, reachedBytes, writesInFile, bytesNotInFile);
+        at, master, history, sharedBytes, reachedBytes, writesInFile, bytesNotInFile, listPosition);
   }
 
   /**
@@ -107,7 +123,8 @@ public record LostWritesHeader(
           Long.parseLong(values.getOrDefault("from", "")),
           Long.parseLong(values.getOrDefault("to", "")),
           Long.parseLong(values.getOrDefault("writes", "")),
-          Long.parseLong(values.getOrDefault("missing-bytes", "")));
+          Long.parseLong(values.getOrDefault("missing-bytes", "")),
+          Long.parseLong(values.getOrDefault("repeated-at", "0")));
     } catch (DateTimeException | NumberFormatException e) {
       throw new AofException("the file header is corrupt: " + e.getMessage());
     }

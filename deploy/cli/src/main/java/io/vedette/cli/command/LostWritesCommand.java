@@ -211,6 +211,7 @@ final class LostWritesCommand implements Callable<Integer> {
         "  replaced  a later lost write overwrites this one",
         "  expired   the lost value would have expired by now",
         "  played    the write was already replayed",
+        "  resent    a proxy, a transaction or a slot migration has repeated the write",
         "  no key    the command has no key, such as FLUSHALL"
       })
   static final class Show implements Callable<Integer> {
@@ -323,6 +324,7 @@ final class LostWritesCommand implements Callable<Integer> {
       name = "replay",
       description = {
         "Replay lost writes. Asks before overwriting a value that may be newer.",
+        "Skips the writes that the cluster has resent, even with --yes.",
         "Replayed writes are recorded, so running the command again does not repeat them.",
         "Exits with status 0 if no writes remain to be replayed."
       })
@@ -350,6 +352,7 @@ final class LostWritesCommand implements Callable<Integer> {
             new LostWritesReplay(database, this::mayReplace, System.err::println)
                 .run(choice.survey(Optional.of(present)));
         System.out.println(count(result.played()) + " replayed");
+        tell(result.resent(), "skipped because the cluster resends such writes by itself");
         tell(result.left(), "skipped because the current value may be newer");
         tell(result.failed(), "rejected by the server");
         tell(

@@ -22,6 +22,8 @@ public enum LostWriteStatus {
   REPLACED("replaced"),
   /** The write has already been replayed. */
   PLAYED("played"),
+  /** The cluster has repeated the write by itself, as a proxy does with a write in flight. */
+  RESENT("resent"),
   /** The write names no key, so it affects all keys or none. */
   KEYLESS("no key"),
   /** The database was not queried. */

@@ -8,6 +8,7 @@ import io.vedette.protocol.aof.AofReader;
 import io.vedette.protocol.aof.AofScanner;
 import io.vedette.protocol.aof.AofSource;
 import io.vedette.protocol.aof.LostWritesHeader;
+import io.vedette.protocol.aof.RepeatedWrites;
 import io.vedette.protocol.resp.CommandBatch;
 import java.io.IOException;
 import java.io.InputStream;
@@ -101,6 +102,22 @@ public record LostWritesFile(Path path, LostWritesHeader head) {
   public String name() {
     String name = path.getFileName().toString();
     return name.substring(0, name.length() - LostWritesHeader.SUFFIX.length());
+  }
+
+  /** Reads the list of the writes that the cluster repeats by itself. */
+  List<RepeatedWrites.Range> repeated() {
+    if (head.repeatedPosition() == 0) {
+      return List.of();
+    }
+    try (InputStream in = Files.newInputStream(path)) {
+      in.skipNBytes(head.repeatedPosition());
+      // A proxy or a coordinator repeats writes only within its own cluster.
+      return RepeatedWrites.parse(in.readAllBytes()).ranges().stream()
+          .filter(range -> range.group() == RepeatedWrites.MIGRATION || !head.isLostToOtherSite())
+          .toList();
+    } catch (IOException | AofException e) {
+      throw new ClusterException("cannot read " + path + ": " + e.getMessage(), e);
+    }
   }
 
   /** Passes the writes to the listener in order. */

@@ -3,7 +3,9 @@ package io.vedette.cli.lostwrites;
 import io.vedette.cli.client.CommandChannel;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
+import io.vedette.protocol.resp.Refusal;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Replays the lost writes whose effect is missing, in their original order. Before it overwrites
- * values that may be newer, or repeats writes that a proxy may have resent, it asks for
+ * Replays the lost writes whose effect is missing, in their original order. It skips the writes
+ * that the cluster has resent. Before it overwrites values that may be newer, it asks for
  * confirmation once for all affected keys.
  */
 public final class LostWritesReplay {
@@ -27,8 +29,9 @@ public final class LostWritesReplay {
    * @param failed rejected by the database
    * @param left skipped because of a newer value
    * @param keyless without keys, left for the operator to apply
+   * @param resent skipped because the cluster has repeated them
    */
-  public record Result(long played, long failed, long left, long keyless) {}
+  public record Result(long played, long failed, long left, long keyless, long resent) {}
 
   private final CommandChannel database;
   private final Predicate<Set<String>> overwrites;
@@ -37,6 +40,7 @@ public final class LostWritesReplay {
   private long failed;
   private long left;
   private long keyless;
+  private long resent;
 
   /**
    * @param overwrites decides whether keys with different values may be overwritten
@@ -58,6 +62,7 @@ public final class LostWritesReplay {
     survey.show(
         (file, write, today, _) -> {
           keyless += today == LostWriteStatus.KEYLESS ? 1 : 0;
+          resent += today == LostWriteStatus.RESENT ? 1 : 0;
           // A value that matches now no longer matches once an earlier write is replayed.
           boolean isUndone =
               today == LostWriteStatus.SAME && write.places().stream().anyMatch(changed::contains);
@@ -65,8 +70,11 @@ public final class LostWritesReplay {
             changed.addAll(write.places());
             wanted.computeIfAbsent(file, _ -> new BitSet()).set(write.number());
           }
-          // A proxy resends writes only within its own cluster.
-          boolean mayBeResent = isExactlyOnce && !file.head().isLostToOtherSite();
+          // A file of release 0.10 or earlier does not list the writes that were resent.
+          boolean mayBeResent =
+              isExactlyOnce
+                  && file.head().repeatedPosition() == 0
+                  && !file.head().isLostToOtherSite();
           if (today.isContested() || mayBeResent && today.isReplayable()) {
             contested.addAll(write.places());
             names.addAll(write.keys());
@@ -80,7 +88,7 @@ public final class LostWritesReplay {
         replayFile(file, wanted.get(file), contested);
       }
     }
-    return new Result(played, failed, left, keyless);
+    return new Result(played, failed, left, keyless, resent);
   }
 
   /** Whether proxies have resent the writes that were in flight, which the files also contain. */
@@ -99,8 +107,8 @@ public final class LostWritesReplay {
   }
 
   private void replayFile(LostWritesFile file, BitSet wanted, Set<String> contested) {
-    ReplayedWrites done = LostWritesReport.played(file);
-    try {
+    try (ReplayedWrites done = LostWritesReport.played(file)) {
+      done.open();
       file.each(
           write -> {
             if (!wanted.get(write.number())) {
@@ -110,31 +118,26 @@ public final class LostWritesReplay {
               left++;
               return;
             }
-            // Send one write at a time, so that only answered writes are recorded as replayed.
-            Reply reply =
-                database.ask(write.database(), List.of(LostWriteCheck.again(write))).getFirst();
-            if (reply instanceof Reply.Failure(String message)) {
-              failed++;
-              errors.accept(EscapedText.command(write.arguments()) + ": " + message);
-            } else {
-              played++;
-              done.add(write);
-            }
+            replay(write, done);
           });
-    } finally {
-      note(done);
+    } catch (IOException | UncheckedIOException e) {
+      throw new ClusterException(
+          "cannot record which writes of " + file.path() + " are replayed: " + e.getMessage(), e);
     }
   }
 
-  private static void note(ReplayedWrites done) {
-    try {
-      done.save();
-    } catch (IOException e) {
-      throw new ClusterException(
-          "cannot record which writes were replayed; do not run replay again, or they may"
-              + " be applied twice: "
-              + e.getMessage(),
-          e);
+  /** Records the write first, so that no interruption can make a later run apply it again. */
+  private void replay(LostWrite write, ReplayedWrites done) {
+    done.add(write);
+    Reply reply = database.ask(write.database(), List.of(LostWriteCheck.again(write))).getFirst();
+    if (reply instanceof Reply.Failure error) {
+      failed++;
+      errors.accept(EscapedText.command(write.arguments()) + ": " + error.message());
+      if (!(error.refusal() instanceof Refusal.Unconfirmed)) {
+        done.remove(write);
+      }
+    } else {
+      played++;
     }
   }
 }

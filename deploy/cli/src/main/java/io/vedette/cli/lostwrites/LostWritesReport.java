@@ -25,7 +25,8 @@ public final class LostWritesReport {
     void found(LostWritesFile file, LostWrite write, LostWriteStatus today, String value);
   }
 
-  private record Pending(LostWritesFile file, LostWrite write, LostWriteStatus known) {}
+  private record Pending(
+      LostWritesFile file, LostWrite write, LostWriteStatus known, boolean wasInFlight) {}
 
   private final List<LostWritesFile> files;
   private final Set<String> keys;
@@ -83,6 +84,7 @@ public final class LostWritesReport {
     next = 0;
     for (LostWritesFile file : files) {
       ReplayedWrites played = played(file);
+      ResentWrites resent = ResentWrites.of(file, newer);
       file.each(
           write -> {
             int index = next++;
@@ -94,7 +96,9 @@ public final class LostWritesReport {
                 || !pending.isEmpty() && pending.getLast().write.database() != write.database()) {
               tell(listener);
             }
-            pending.add(new Pending(file, write, known(write, index, played)));
+            pending.add(
+                new Pending(
+                    file, write, known(write, index, played, resent), resent.wasInFlight(write)));
           });
     }
     tell(listener);
@@ -113,9 +117,13 @@ public final class LostWritesReport {
   }
 
   /** Returns the status if it is known without querying the database; otherwise null. */
-  private LostWriteStatus known(LostWrite write, int index, ReplayedWrites played) {
+  private LostWriteStatus known(
+      LostWrite write, int index, ReplayedWrites played, ResentWrites resent) {
     if (played.has(write)) {
       return LostWriteStatus.PLAYED;
+    }
+    if (resent.has(write)) {
+      return LostWriteStatus.RESENT;
     }
     if (write.keys().isEmpty()) {
       return LostWriteStatus.KEYLESS;
@@ -150,7 +158,11 @@ public final class LostWritesReport {
           one.known != null
               ? new Finding(one.known)
               : comparisons.get(answered).replyClassifier().apply(replies.get(answered++));
-      listener.found(one.file, one.write, classifyByAge(one, finding.today()), finding.value());
+      LostWriteStatus status = classifyByAge(one, finding.today());
+      // A repeated script or transaction may have written to other keys.
+      boolean isUnsure = one.wasInFlight && status.isReplayable();
+      listener.found(
+          one.file, one.write, isUnsure ? LostWriteStatus.UNSURE : status, finding.value());
     }
     pending.clear();
   }

@@ -2,10 +2,14 @@ package io.vedette.cli.lostwrites;
 
 import io.vedette.protocol.aof.LostWritesHeader;
 import io.vedette.runtime.file.SharedFile;
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.BitSet;
 
 /**
@@ -13,9 +17,12 @@ import java.util.BitSet;
  * such as INCR are not applied twice. Stored next to that file, with one {@code FIRST-LAST} line
  * per range.
  */
-final class ReplayedWrites {
+final class ReplayedWrites implements Closeable {
   private final Path path;
   private final BitSet numbers = new BitSet();
+
+  /** Null unless a replay is running. */
+  private OutputStream journal;
 
   private ReplayedWrites(Path path) {
     this.path = path;
@@ -43,11 +50,37 @@ final class ReplayedWrites {
     return numbers.get(write.number());
   }
 
+  /** Prepares for {@link #add}. */
+  void open() throws IOException {
+    save();
+    journal = Files.newOutputStream(path, StandardOpenOption.APPEND);
+  }
+
+  /** Records a write in the file at once, without an fsync. */
   void add(LostWrite write) {
+    try {
+      journal.write(
+          (write.number() + "-" + write.number() + "\n").getBytes(StandardCharsets.US_ASCII));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     numbers.set(write.number());
   }
 
-  void save() throws IOException {
+  /** Forgets a write that the database has rejected. The file follows at {@link #close}. */
+  void remove(LostWrite write) {
+    numbers.clear(write.number());
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (journal != null) {
+      journal.close();
+      save();
+    }
+  }
+
+  private void save() throws IOException {
     StringBuilder text = new StringBuilder();
     for (int first = numbers.nextSetBit(0); first >= 0; ) {
       int end = numbers.nextClearBit(first);

@@ -55,7 +55,7 @@ final class LostWritesDirectory {
     Files.createDirectories(directory);
     sweep(head.at());
     Path file = directory.resolve(head.at().toString().replace(':', '-') + LostWritesHeader.SUFFIX);
-    Path temporary = Path.of(file + UNFINISHED);
+    Path temporary = file.resolveSibling(file.getFileName() + UNFINISHED);
     try (FileChannel channel =
         FileChannel.open(
             temporary,
@@ -73,7 +73,11 @@ final class LostWritesDirectory {
       if (text.writes() == 0 && text.missingBytes() == 0) {
         return new Kept("", 0, 0);
       }
-      ByteBuffer counted = ByteBuffer.wrap(head.with(text.writes(), text.missingBytes()).toBytes());
+      ByteBuffer counted =
+          ByteBuffer.wrap(
+              head.with(text.writes(), text.missingBytes(), channel.position()).toBytes());
+      out.write(text.repeated().toBytes());
+      out.flush();
       while (counted.hasRemaining()) {
         channel.write(counted, counted.position());
       }
@@ -109,7 +113,8 @@ final class LostWritesDirectory {
       sum += Files.size(files.get(i));
       if (sum > maxBytes || i + 1 >= MAX_FILES) {
         Files.delete(files.get(i));
-        Files.deleteIfExists(Path.of(files.get(i) + LostWritesHeader.REPLAYED_SUFFIX));
+        Files.deleteIfExists(
+            directory.resolve(files.get(i).getFileName() + LostWritesHeader.REPLAYED_SUFFIX));
       }
     }
   }

@@ -4,6 +4,7 @@ import io.vedette.node.subsystem.lostwrites.OffsetTimeline.Moment;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.aof.AofAnnotation;
 import io.vedette.protocol.aof.AofCommandSplitter;
+import io.vedette.protocol.aof.RepeatedWrites;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
@@ -25,6 +26,7 @@ final class LostWritesWriter implements AofCommandSplitter.Listener {
   private final OutputStream out;
   private final List<Moment> moments;
   private final long maxBytes;
+  private final RepeatedWritesFinder repeated = new RepeatedWritesFinder();
   private long reached;
   private long missingBytes;
   private long writtenBytes;
@@ -66,6 +68,7 @@ final class LostWritesWriter implements AofCommandSplitter.Listener {
     missingBytes += streamOffset - reached;
     reached = streamOffset + length;
     if (!isWrite(batch, command)) {
+      repeated.onControl(batch, command, streamOffset);
       return;
     }
     full |= writtenBytes + length > maxBytes;
@@ -82,6 +85,7 @@ final class LostWritesWriter implements AofCommandSplitter.Listener {
       writeCommand(batch, command);
       writtenBytes += length;
       writes++;
+      repeated.onWrite(streamOffset);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -144,6 +148,11 @@ final class LostWritesWriter implements AofCommandSplitter.Listener {
   /** Returns the number of writes saved. */
   long writes() {
     return writes;
+  }
+
+  /** Returns the saved writes that the cluster repeats by itself. */
+  RepeatedWrites repeated() {
+    return repeated.result();
   }
 
   /** Returns the number of lost stream bytes that could not be saved. */

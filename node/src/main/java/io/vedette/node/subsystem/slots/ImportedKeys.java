@@ -5,6 +5,7 @@ import io.vedette.node.engine.execution.ReplicationStreamExecutor;
 import io.vedette.node.engine.propagation.ChunkedWrite;
 import io.vedette.node.engine.propagation.KeyRestoreEffect;
 import io.vedette.node.engine.propagation.WriteStream;
+import io.vedette.node.log.MigrationMark;
 import io.vedette.node.stats.CopyStats;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -90,6 +91,13 @@ final class ImportedKeys {
 
   private static byte[] decimal(long number) {
     return ascii(Long.toString(number));
+  }
+
+  /** Runs a step of the import and marks its writes, which a replay of lost writes must skip. */
+  void runMarked(Runnable step) {
+    long startOffset = stream.offset();
+    step.run();
+    MigrationMark.append(stream.log(), startOffset);
   }
 
   boolean hasDatabase(int index) {

@@ -290,12 +290,12 @@ final class SlotImport {
           onFullResyncRequired(nowMs);
         }
       }
-      case LinkEvent.Loaded snapshot -> onLoaded(snapshot, nowMs);
+      case LinkEvent.Loaded snapshot -> keys.runMarked(() -> onLoaded(snapshot, nowMs));
       case LinkEvent.Continued continued -> {
         historyId = continued.replicationId() == null ? historyId : continued.replicationId();
         aliveAtMs = nowMs;
       }
-      case LinkEvent.Stream piece -> onStream(piece);
+      case LinkEvent.Stream piece -> keys.runMarked(() -> onStream(piece));
       case LinkEvent.Lost lost -> {
         importContext.logInfo(
             "Link to " + master + " for slots " + move.slots() + " down: " + lost.reason());
@@ -374,6 +374,10 @@ final class SlotImport {
       waits = true;
       return;
     }
+    keys.runMarked(this::takeStagedKeys);
+  }
+
+  private void takeStagedKeys() {
     long untilNs = clockNs.getAsLong() + BackgroundScheduler.SLICE_NS;
     List<byte[]> found = new ArrayList<>(KEYS_PER_BATCH);
     while (importingDatabase < staged.databases()) {

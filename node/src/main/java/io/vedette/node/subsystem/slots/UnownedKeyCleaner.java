@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.slots;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
+import io.vedette.node.log.MigrationMark;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.keyspace.slot.SlotSweep;
 import java.nio.charset.StandardCharsets;
@@ -70,7 +71,9 @@ public final class UnownedKeyCleaner {
       job.requestAfter(RETRY_DELAY_MS);
       return;
     }
+    long startOffset = stream.offset();
     sweep.run(copy.clock()::monotonicNs, BackgroundScheduler.SLICE_NS);
+    MigrationMark.append(stream.log(), startOffset);
     if (!sweep.isDone()) {
       job.request();
     }

@@ -88,7 +88,8 @@ class MigratingKeysReplicationTest {
     rig.passMs(10);
     rig.hidden.tick();
     assertThat(rig.shard.keyspace.size()).isOne();
-    assertThat(rig.shard.logged(before)).contains("UNLINK").endsWith(in(0));
+    assertThat(rig.shard.logged(before))
+        .containsPattern("UNLINK \\S+ " + in(0) + " .* vedette-migrated:\\d+$");
     assertThat(client.send("DBSIZE")).isEqualTo(":1");
   }
 
@@ -100,7 +101,8 @@ class MigratingKeysReplicationTest {
     assertThat(rig.shard.connect().send("DBSIZE")).isEqualTo(":1");
     rig.passMs(100);
     assertThat(rig.shard.keyspace.size()).isOne();
-    assertThat(rig.shard.logged(before)).contains("UNLINK").endsWith(in(0));
+    assertThat(rig.shard.logged(before))
+        .containsPattern("UNLINK \\S+ " + in(0) + " .* vedette-migrated:\\d+$");
   }
 
   @Test

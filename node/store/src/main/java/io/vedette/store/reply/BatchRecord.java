@@ -94,7 +94,7 @@ public final class BatchRecord {
     body.raw(digits.array(), 0, digits.position());
   }
 
-  private static long readVarint(ByteBuffer in) {
+  static long readVarint(ByteBuffer in) {
     long value = 0;
     for (int shift = 0; ; shift += DIGIT_BITS) {
       byte digit = in.get();

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Encodes changes to the {@link ReplyTable}. In the replication stream a record is the argument of
@@ -37,6 +38,14 @@ public final class ReplyRecords {
   private static final byte EXPIRED = 'X';
   private static final byte SEQUENCE = 'S';
   private static final int REPLY_HEAD_BYTES = 2 * Long.BYTES + Integer.BYTES;
+
+  /**
+   * What a record of executed commands shows about their proxy.
+   *
+   * @param acknowledged the position up to which the proxy has received the earlier replies
+   * @param position the position of the record's last reply
+   */
+  public record Progress(long sequenceId, long acknowledged, long position) {}
 
   private ReplyRecords() {}
 
@@ -91,6 +100,27 @@ public final class ReplyRecords {
       out.putInt(reply.reply().length).put(reply.reply());
     }
     return out.array();
+  }
+
+  /** Reads an argument of {@code REPLCONF capa}; empty unless it records executed commands. */
+  public static Optional<Progress> progressOf(byte[] argument) {
+    int start = STREAM_PREFIX.length;
+    if (argument.length <= start
+        || !Arrays.equals(STREAM_PREFIX, 0, start, argument, 0, start)
+        || argument[start] != BATCH && argument[start] != REPLIES) {
+      return Optional.empty();
+    }
+    ByteBuffer in = ByteBuffer.wrap(argument).position(start + 1);
+    long id = in.getLong();
+    long acknowledged = argument[start] == BATCH ? BatchRecord.readVarint(in) : in.getLong();
+    ReplyTable table = new ReplyTable();
+    WriteSequence sequence = table.resume(id, 1, 0);
+    apply(in.position(start), table);
+    long position =
+        sequence.replies().stream()
+            .mapToLong(RecordedReply::position)
+            .reduce(sequence.evictedPosition(), Math::max);
+    return Optional.of(new Progress(id, acknowledged, position));
   }
 
   /** Applies a {@code REPLCONF} of three arguments if it carries a record. */

@@ -89,6 +89,12 @@ public final class TransactionRecords {
     return new RespArrayBuilder().add("REPLCONF").add("capa").add(argument).toBytes();
   }
 
+  /** Whether an argument of {@code REPLCONF capa} is a record. */
+  public static boolean isRecord(byte[] argument) {
+    int length = STREAM_PREFIX.length;
+    return argument.length > length && Arrays.equals(STREAM_PREFIX, 0, length, argument, 0, length);
+  }
+
   /** Applies a {@code REPLCONF} of three arguments if it carries a record. */
   public static void apply(
       CommandBatch batch, int command, LockTable locks, CommitRecords commits) {

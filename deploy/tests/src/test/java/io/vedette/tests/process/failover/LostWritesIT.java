@@ -14,13 +14,17 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
+import io.vedette.protocol.aof.RepeatedWrites;
+import io.vedette.protocol.aof.RepeatedWrites.Range;
 import io.vedette.tests.process.BorrowsCluster;
 import io.vedette.tests.process.ClusterKind;
 import io.vedette.tests.process.Servers;
 import io.vedette.tests.process.TestDeployment;
 import io.vedette.tests.process.TestServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -74,6 +78,28 @@ class LostWritesIT {
         follow(again.address(), next.address());
         assertShownAndPlayedBack(again, next);
       }
+    }
+  }
+
+  /** The new master has written {@code visits} since the failover, but not {@code order}. */
+  @Test
+  void aWriteInFlightCountsAsResentUnlessItsKeyIsUnchanged() throws IOException {
+    try (TestServer old = TestServer.start("lost-in-flight");
+        TestServer next = TestServer.start("lost-in-flight-next")) {
+      loseSome(old, next);
+      follow(old.address(), next.address());
+      RepeatedWrites inFlight = new RepeatedWrites(List.of(new Range(7, 2, 2), new Range(8, 3, 3)));
+      Files.write(awaitFile(old.directory()).path(), inFlight.toBytes(), StandardOpenOption.APPEND);
+
+      assertThat(lostWrites(old.directory(), next.address(), "show").text())
+          .containsPattern("unsure +SET order paid")
+          .containsPattern("resent +INCR visits");
+      ExternalProgram.Output replay =
+          lostWrites(old.directory(), next.address(), "replay", "--all", "--yes");
+      assertThat(replay.status()).as(replay.text()).isZero();
+      assertThat(call(next.address(), "MGET", "order", "visits").items())
+          .extracting(Reply::text)
+          .containsExactly("paid", "5");
     }
   }
 
