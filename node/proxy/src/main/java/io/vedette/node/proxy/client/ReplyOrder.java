@@ -158,6 +158,8 @@ final class ReplyOrder {
   }
 
   private void releaseWithSuccessors() {
+    // After an exception from here on, the reply must not count as undelivered.
+    head.slot().markFilled();
     leave();
     while (head != null && head.slot().isFilled()) {
       if (head.slot().largeReply() instanceof PagedBytes pages) {

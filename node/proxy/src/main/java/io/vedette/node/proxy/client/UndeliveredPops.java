@@ -33,6 +33,8 @@ final class UndeliveredPops {
       pop.popSource()
           .undo(reply, from, to)
           .ifPresent(undo -> sendIfReset(session, pop.request().db(), undo));
+      // An exception during the delivery must not put the elements back a second time.
+      pop.setPopSource(null);
     }
   }
 
