@@ -14,6 +14,8 @@ import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.runtime.file.OwnedDirectory;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -93,12 +95,16 @@ public final class SnapshotSubsystem implements Subsystem {
     data.ifPresent(loaded -> saver.markRecovered(snapshotWallMs(loaded)));
   }
 
-  /** Returns when the loaded snapshot was written; 0 if that is unknown, as after an AOF's load. */
-  private static long snapshotWallMs(RecoveredState loaded) {
+  /** Returns when the snapshot file was written; 0 if there is none. Blocks. */
+  private long snapshotWallMs(RecoveredState loaded) {
     String seconds = loaded.fields().getOrDefault("ctime", "");
-    return loaded.aof().isEmpty() && seconds.matches("\\d{1,12}")
-        ? Long.parseLong(seconds) * 1000
-        : 0;
+    try {
+      return loaded.aof().isEmpty() && seconds.matches("\\d{1,12}")
+          ? Long.parseLong(seconds) * 1000
+          : Files.getLastModifiedTime(own.path()).toMillis();
+    } catch (IOException _) {
+      return 0;
+    }
   }
 
   @Override
