@@ -5,6 +5,7 @@ import io.vedette.embedded.VedetteClusterOptions;
 import io.vedette.embedded.VedetteMember;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -44,7 +45,10 @@ public final class VedetteClusterExtension
   /** Further clusters without a running class are suspended, to free their threads and memory. */
   private static final int MAX_IDLE_CLUSTERS = 2;
 
-  /** The extensions whose clusters run without a class, oldest first. Guarded by itself. */
+  /** Further ones are closed, to free their ports. Spring caches as many contexts by default. */
+  private static final int MAX_KEPT_CLUSTERS = 32;
+
+  /** The extensions whose clusters have no running class, oldest first. Guarded by itself. */
   private static final Deque<VedetteClusterExtension> IDLE = new ArrayDeque<>();
 
   private final VedetteClusterOptions options;
@@ -87,10 +91,11 @@ public final class VedetteClusterExtension
     classes++;
     leaveIdle();
     context.getRoot().getStore(NAMESPACE).getOrComputeIfAbsent(this, EndOfRun::new);
-    if (cluster != null) {
+    if (cluster != null && classes == 1) {
       // A cached context needs the cluster before the first test does.
       repair(cluster);
       isSuspended = false;
+      cluster.flush();
     }
   }
 
@@ -109,20 +114,20 @@ public final class VedetteClusterExtension
 
   @Override
   public void afterAll(ExtensionContext context) {
-    VedetteClusterExtension oldest = endClass();
-    if (oldest != null) {
-      oldest.suspendIfUnused();
+    List<VedetteClusterExtension> newestFirst = endClass();
+    for (int i = MAX_IDLE_CLUSTERS; i < newestFirst.size(); i++) {
+      newestFirst.get(i).releaseIfUnused(i < MAX_KEPT_CLUSTERS);
     }
   }
 
-  /** Returns the extension that exceeds the limit of idle clusters, or null. */
-  private synchronized VedetteClusterExtension endClass() {
+  /** Returns the idle extensions, newest first, if this one has become idle. */
+  private synchronized List<VedetteClusterExtension> endClass() {
     if (--classes > 0 || cluster == null) {
-      return null;
+      return List.of();
     }
     synchronized (IDLE) {
       IDLE.addLast(this);
-      return IDLE.size() > MAX_IDLE_CLUSTERS ? IDLE.removeFirst() : null;
+      return List.copyOf(IDLE.reversed());
     }
   }
 
@@ -133,8 +138,10 @@ public final class VedetteClusterExtension
   }
 
   /** Crashes all members at once, so that none of them reacts to the loss of another. */
-  private synchronized void suspendIfUnused() {
-    if (classes == 0 && cluster != null) {
+  private synchronized void releaseIfUnused(boolean keepsPorts) {
+    if (classes == 0 && !keepsPorts) {
+      close();
+    } else if (classes == 0 && cluster != null && !isSuspended) {
       isSuspended = true;
       try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
         cluster.members().forEach(member -> threads.execute(member::crash));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.embedded.VedetteCluster;
 import io.vedette.embedded.VedetteMember;
 import java.net.URI;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -45,7 +46,23 @@ class VedetteClusterExtensionTest {
     assertThat(runClass(newExtension())).isNotSameAs(cluster);
     runClass(newExtension());
     assertThat(cluster.members()).noneMatch(VedetteMember::isRunning);
-    assertThat(runClass(inherited)).isSameAs(cluster);
+    inherited.beforeAll(context);
+    try (Jedis client = new Jedis(URI.create(cluster.uri()), 120_000)) {
+      assertThat(client.dbSize()).as("keys before the first test").isZero();
+    }
+    assertThat(runTest(inherited)).isSameAs(cluster);
+    inherited.afterAll(context);
+  }
+
+  @Test
+  @Tag("release")
+  void theOldestOfManyClustersIsClosed() {
+    VedetteCluster oldest = runClass(newExtension());
+    for (int i = 0; i < 32; i++) {
+      assertThat(oldest.directory()).exists();
+      runClass(newExtension());
+    }
+    assertThat(oldest.directory()).doesNotExist();
   }
 
   @Test
