@@ -4,9 +4,7 @@ package io.vedette.cluster;
 public final class MisplacedKeysException extends ClusterException {
   private static final long serialVersionUID = 1L;
 
-  public MisplacedKeysException() {
-    super(
-        "the reshard was canceled, because shards held keys of other shards. Connect their clients"
-            + " to a proxy; 'vedette reshard' lists the keys that remain");
+  public MisplacedKeysException(String finding) {
+    super(finding);
   }
 }

@@ -61,6 +61,9 @@ public enum ProblemCode {
   REPLICA_MISSING(Severity.WARNING, "start or add nodes; if they run, read the replica's log"),
   SENTINEL_JOINING(Severity.WARNING, "open the control ports"),
   SENTINEL_TILT(Severity.WARNING, "check the load and the clock of the host"),
+  MISPLACED_KEYS(
+      Severity.WARNING,
+      "run 'vedette reshard' again to list the keys, and move them to their shards"),
   MIGRATION_STALLED(Severity.WARNING, "remove the cause, or run 'vedette reshard --cancel'"),
   DATA_LOSS(Severity.WARNING, "to clear this, run 'vedette recover --acknowledge'"),
   BACKUP_FAILING(Severity.WARNING, "check backup-destination and the sentinel's log"),

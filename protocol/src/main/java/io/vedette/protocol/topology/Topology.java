@@ -197,20 +197,27 @@ public record Topology(
     return shards.size() > 1 && !hasMoved() && !sentinels.redirectsForeignKeys();
   }
 
-  /**
-   * Whether the database's first migrations are planned, and may start only if no shard holds a key
-   * of another shard. A migration would delete such a key without copying it.
-   */
-  public boolean awaitsKeyCheck() {
-    return !hasMoved()
-        && !sentinels.excludesMisplacedKeys()
-        && !moves.isEmpty()
-        && moves.stream().allMatch(move -> move.phase() == SlotMove.Phase.PLANNED);
+  /** Whether a migration has left the phase {@code PLANNED}. */
+  public boolean isMigrating() {
+    return moves.stream().anyMatch(move -> move.phase() != SlotMove.Phase.PLANNED);
   }
 
-  /** Returns the shards whose masters must count their misplaced keys now. */
+  /**
+   * Whether a migration may start only after a check that no shard holds a key of another shard.
+   * The database's first migration would delete such a key without copying it.
+   */
+  public boolean needsKeyCheck() {
+    return !hasMoved() && !sentinels.excludesMisplacedKeys() && !isMigrating();
+  }
+
+  /** Whether planned migrations wait for that check. */
+  public boolean awaitsKeyCheck() {
+    return !moves.isEmpty() && needsKeyCheck();
+  }
+
+  /** Returns the shards whose masters must count their misplaced keys before a migration. */
   public List<Shard> shardsToCheck() {
-    return awaitsKeyCheck()
+    return needsKeyCheck()
         ? shards.stream()
             .filter(shard -> !shard.slots().isEmpty() && shard.slots().size() < SlotRange.SLOTS)
             .toList()

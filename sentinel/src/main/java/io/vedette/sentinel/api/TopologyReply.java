@@ -31,8 +31,9 @@ import java.util.Optional;
  *
  * <p>The reply is a map of {@code epoch}, {@code revision}, {@code shards}, {@code processes},
  * {@code moves}, {@code disk}, {@code members}, {@code zones}, {@code zone-warnings}, {@code
- * recovery}, {@code sentinels}, {@code upgrade} and {@code placement-rules}. {@code disk} is {@code
- * ok} or the reason why this sentinel cannot vote. Maps are flat arrays in RESP2.
+ * recovery}, {@code sentinels}, {@code upgrade}, {@code placement-rules} and {@code
+ * misplaced-keys}. {@code disk} is {@code ok} or the reason why this sentinel cannot vote. Maps are
+ * flat arrays in RESP2.
  *
  * <ul>
  *   <li>A shard has {@code name slots epoch master replicas bytes commands-per-second}. The last
@@ -86,7 +87,7 @@ final class TopologyReply {
 
   void write(SentinelViews views) {
     Topology topology = views.topology();
-    out.map(14);
+    out.map(15);
     field("epoch", topology.version().epoch());
     field("revision", topology.version().revision());
     out.bulk("shards");
@@ -114,6 +115,7 @@ final class TopologyReply {
     out.bulk("upgrade");
     upgrade(topology, views.group());
     list("placement-rules", topology.placement().rules());
+    field("misplaced-keys", views.keyCheck().misplacedKeys());
     field("checked-database-id", DatabaseCheck.of(topology).databaseId());
   }
 

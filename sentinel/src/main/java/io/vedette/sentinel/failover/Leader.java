@@ -555,14 +555,12 @@ public final class Leader {
     if (config.placement().hasRules() && !level.isAtLeast(FeatureLevel.RELEASE_0_9)) {
       level = FeatureLevel.RELEASE_0_9;
     }
-    SentinelGroup group =
-        AgreedSetting.ofNewDatabase(reconciler.groupChanges().current(nowMs))
-            .withFeatureLevel(level);
-    // The incarnation is a random number, so it can serve as the database ID. A standby inherits
-    // the misplaced keys of its primary.
+    // The incarnation is a random number, so it can serve as the database ID.
     return created
         .withDatabaseId(config.incarnation() | 1)
-        .withSentinels(config.isStandby() ? group : group.withoutMisplacedKeys());
+        .withSentinels(
+            AgreedSetting.ofNewDatabase(reconciler.groupChanges().current(nowMs))
+                .withFeatureLevel(level));
   }
 
   private Optional<Topology> propose(

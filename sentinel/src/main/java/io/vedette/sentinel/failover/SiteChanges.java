@@ -76,7 +76,7 @@ public final class SiteChanges {
             .withSite(change.site())
             .withSentinels(base.sentinels().withLayoutPending(change.isLayoutPending()))
             .withPlacement(change.placement());
-    boolean hasMoved = change.hidesOtherSlots() || !base.moves().isEmpty();
+    boolean hasMoved = change.hidesOtherSlots() || base.isMigrating();
     boolean isHandover =
         hasMoved && (!base.hasMoved() || regroupsKeys || !next.slots().equals(base.slots()));
     return Optional.of(isHandover ? next.afterHandover() : next);

@@ -120,9 +120,9 @@ public final class MemberReleases {
         + " or later";
   }
 
-  /** Returns whether the process at this control address runs an earlier release. */
-  public boolean isOld(Endpoint control) {
-    return old.containsKey(control);
+  /** Returns whether the process at this control address is known not to support the level. */
+  public boolean isOlderThan(FeatureLevel level, Endpoint control) {
+    return old.containsKey(control) && !old.get(control).release.featureLevel().isAtLeast(level);
   }
 
   /** Describes the running processes that are too old for the committed level. */

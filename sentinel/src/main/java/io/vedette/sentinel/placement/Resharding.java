@@ -7,12 +7,15 @@ import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.CopyLocation;
+import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotMove.Phase;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.PeerObservation;
@@ -25,6 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Changes the number of shards of a running database. The plan is stored in the topology as {@link
@@ -70,6 +75,10 @@ public final class Resharding {
               ErrorCode.INPROG,
               "slot migration is already in progress: wait for it to finish, or run"
                   + " SENTINEL RESHARD CANCEL"));
+    }
+    KeyCheck check = keyCheck(topology);
+    if (check.hasFailed()) {
+      return Optional.of(Refusal.error(check.reason()));
     }
     List<String> silent = new ArrayList<>();
     for (PeerObservation peer : monitor.peers()) {
@@ -226,8 +235,10 @@ public final class Resharding {
     if (topology.moves().isEmpty()) {
       return withoutEmptyShards(topology);
     }
-    if (topology.awaitsKeyCheck() && !keyCheck(topology).hasPassed()) {
-      return topology;
+    KeyCheck check = keyCheck(topology);
+    if (check.state() != KeyCheck.State.PASSED) {
+      // A sentinel of release 0.10 would start a plan that stays in the topology.
+      return check.hasFailed() ? withoutEmptyShards(cancel(topology)) : topology;
     }
     List<SlotMove> moves = new ArrayList<>();
     for (SlotMove move : topology.moves()) {
@@ -264,10 +275,51 @@ public final class Resharding {
 
   /** Returns the state of the check that precedes a database's first migration. */
   public KeyCheck keyCheck(Topology topology) {
-    return KeyCheck.of(
-        topology.shardsToCheck(),
-        shard -> progress(topology, topology.moves().getFirst(), shard.name()),
-        shard -> monitor.releases().isOld(shard.masterCopy().control()));
+    List<Shard> shards = topology.shardsToCheck();
+    if (shards.isEmpty()) {
+      return KeyCheck.PASSED;
+    }
+    List<String> misplaced = new ArrayList<>();
+    List<String> down = new ArrayList<>();
+    boolean isComplete = topology.awaitsKeyCheck();
+    for (Shard shard : shards) {
+      progress(topology, SlotMoveProgress.MISPLACED_KEYS, shard.name())
+          .ifPresent(
+              it -> misplaced.add(shard.name() + " holds " + it.keys() + " keys of other shards"));
+      if (monitor.copy(shard.name(), shard.master()).filter(it -> !it.isDown()).isEmpty()) {
+        down.add(shard.master() + " is down, and must check the keys of " + shard.name());
+      }
+      isComplete =
+          isComplete && progress(topology, topology.moves().getFirst(), shard.name()).isPresent();
+    }
+    if (!misplaced.isEmpty()) {
+      return new KeyCheck(
+          KeyCheck.State.MISPLACED_KEYS,
+          String.join("; ", misplaced) + ". A reshard would delete them, so it is refused");
+    }
+    List<String> old = withoutKeyCheck(shards);
+    if (!old.isEmpty()) {
+      return new KeyCheck(
+          KeyCheck.State.OLD_RELEASE,
+          "the first reshard checks for keys on the wrong shard, which needs release 0.11: upgrade "
+              + String.join(", ", old));
+    }
+    return isComplete
+        ? KeyCheck.PASSED
+        : new KeyCheck(KeyCheck.State.PENDING, String.join("; ", down));
+  }
+
+  /** Names the sentinels, and the masters of these shards, whose release lacks the key check. */
+  private List<String> withoutKeyCheck(List<Shard> shards) {
+    Predicate<Endpoint> isOld = it -> monitor.releases().isOlderThan(FeatureLevel.RELEASE_0_11, it);
+    return Stream.concat(
+            shards.stream().filter(it -> isOld.test(it.masterCopy().control())).map(Shard::master),
+            monitor.peers().stream()
+                .map(PeerObservation::control)
+                .filter(isOld)
+                .map(control -> "the sentinel at " + control))
+        .distinct()
+        .toList();
   }
 
   private boolean isFinished(Topology topology, SlotMove move) {
@@ -339,9 +391,13 @@ public final class Resharding {
 
   /** Returns the migration progress that a shard's master has reported. */
   public Optional<SlotMoveProgress> progress(Topology topology, SlotMove move, String shard) {
+    return progress(topology, move.since(), shard);
+  }
+
+  private Optional<SlotMoveProgress> progress(
+      Topology topology, TopologyVersion move, String shard) {
     return report(topology, shard)
-        .flatMap(
-            told -> told.moves().stream().filter(m -> m.move().equals(move.since())).findFirst());
+        .flatMap(told -> told.moves().stream().filter(m -> m.move().equals(move)).findFirst());
   }
 
   /** Returns the appointed master's last report in the current epoch, unless it is down. */

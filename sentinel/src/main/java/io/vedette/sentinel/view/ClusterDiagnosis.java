@@ -45,6 +45,7 @@ public final class ClusterDiagnosis {
     diagnosis.checkProxies();
     views.topology().shards().forEach(diagnosis::checkShard);
     views.moves().forEach(diagnosis::checkMove);
+    diagnosis.checkMisplacedKeys(views.keyCheck().misplacedKeys());
     diagnosis.problems.addAll(views.zones().risks());
     diagnosis.checkBackupsAndSite(backups, site);
     List<Problem> all = diagnosis.problems;
@@ -233,6 +234,12 @@ public final class ClusterDiagnosis {
           ProblemCode.MIGRATION_STALLED,
           view.move().to(),
           "migration of slots " + view.move().slots() + " is stalled: " + view.problemReason());
+    }
+  }
+
+  private void checkMisplacedKeys(String finding) {
+    if (!finding.isEmpty()) {
+      add(ProblemCode.MISPLACED_KEYS, Problem.CLUSTER, finding);
     }
   }
 

@@ -325,18 +325,15 @@ public final class CoreViews implements SentinelViews {
 
   @Override
   public List<MoveView> moves() {
-    KeyCheck check = reconciler.resharding().keyCheck(topology());
-    List<SlotMove> moves = topology().moves();
-    if (check.hasPassed()) {
-      return moves.stream().map(this::describe).toList();
-    }
-    return moves.stream()
-        .map(
-            move ->
-                move.equals(moves.getFirst())
-                    ? new MoveView(move, check.misplacedKeys(), 0, check.problemReason())
-                    : new MoveView(move, 0, 0, ""))
+    String reason = topology().awaitsKeyCheck() ? keyCheck().reason() : "";
+    return topology().moves().stream()
+        .map(move -> reason.isEmpty() ? describe(move) : new MoveView(move, 0, 0, reason))
         .toList();
+  }
+
+  @Override
+  public KeyCheck keyCheck() {
+    return reconciler.resharding().keyCheck(topology());
   }
 
   private MoveView describe(SlotMove move) {

@@ -5,8 +5,7 @@ import io.vedette.protocol.topology.SlotMove;
 /**
  * A slot migration and its progress, as last reported by the masters.
  *
- * @param keys keys copied so far, keys still to be deleted, or the misplaced keys that keep a
- *     planned migration from starting
+ * @param keys keys copied so far, or keys still to be deleted
  * @param expectedKeys total number of keys to copy, as far as known
  * @param problemReason why the migration is stalled; empty if it is not
  */

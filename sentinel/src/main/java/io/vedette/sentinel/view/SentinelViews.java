@@ -7,6 +7,7 @@ import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.monitor.QuorumCheck;
+import io.vedette.sentinel.placement.KeyCheck;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -65,6 +66,8 @@ public interface SentinelViews {
 
   /** Returns the slot migrations in execution order. */
   List<MoveView> moves();
+
+  KeyCheck keyCheck();
 
   /** Every process of the database, this sentinel among them. */
   List<ProcessView> processes();

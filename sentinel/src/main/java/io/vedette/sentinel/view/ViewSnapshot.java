@@ -6,6 +6,7 @@ import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.monitor.QuorumCheck;
+import io.vedette.sentinel.placement.KeyCheck;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ public record ViewSnapshot(
     int replicas,
     LeavingNodes leaving,
     List<MoveView> moves,
+    KeyCheck keyCheck,
     List<ProcessView> processes,
     FailureModel failureModel,
     RecoveryView recovery,
@@ -62,6 +64,7 @@ public record ViewSnapshot(
         live.replicas(),
         live.leaving(),
         live.moves(),
+        live.keyCheck(),
         live.processes(),
         live.failureModel(),
         live.recovery(),

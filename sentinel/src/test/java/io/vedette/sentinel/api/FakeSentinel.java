@@ -27,6 +27,7 @@ import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.history.HistoryEntry;
 import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.monitor.QuorumCheck;
+import io.vedette.sentinel.placement.KeyCheck;
 import io.vedette.sentinel.view.ClusterDiagnosis;
 import io.vedette.sentinel.view.CopyView;
 import io.vedette.sentinel.view.FailureModel;
@@ -134,6 +135,11 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
         new RemovalPlan(
             Optional.of(Refusal.error("no such node: " + node)).filter(_ -> !node.equals("node-1")),
             leaving().with(node, 17)));
+  }
+
+  @Override
+  public KeyCheck keyCheck() {
+    return KeyCheck.PASSED;
   }
 
   @Override

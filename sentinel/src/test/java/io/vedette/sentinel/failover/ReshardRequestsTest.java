@@ -46,7 +46,7 @@ class ReshardRequestsTest {
     assertThat(requests.isRequested()).isFalse();
   }
 
-  private static Topology copying(TopologyVersion move) {
+  static Topology copying(TopologyVersion move) {
     return new Topology(move, List.of(shard(0), shard(1)))
         .with(
             List.of(

@@ -37,6 +37,7 @@ import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.SentinelCore;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
@@ -451,6 +452,10 @@ final class LargeCluster {
     private List<SlotMoveProgress> moves() {
       List<SlotMoveProgress> all = new ArrayList<>();
       if (role == CopyRole.MASTER) {
+        if (node.known.awaitsKeyCheck()) {
+          TopologyVersion first = node.known.moves().getFirst().since();
+          all.add(new SlotMoveProgress(first, SlotMoveProgress.Stage.COPYING, 0, 0, -1, ""));
+        }
         for (SlotMove move : node.known.moves()) {
           if (move.involvesShard(shard.name()) && move.phase() != SlotMove.Phase.PLANNED) {
             long sinceMs = movesSinceMs.computeIfAbsent(move, m -> world.nowMs());

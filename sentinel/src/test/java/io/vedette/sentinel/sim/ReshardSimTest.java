@@ -79,6 +79,21 @@ class ReshardSimTest {
   }
 
   @Test
+  void aFirstReshardNamesTheMasterThatItWaitsFor() {
+    Cluster cluster = new Cluster(1, 3, 3, 2, 0);
+    cluster.startAll();
+    assertThat(cluster.awaitHealthy(5_000)).isNotNegative();
+    cluster.world.runFor(1_500);
+    String master = cluster.topology().shards().getLast().master();
+    cluster.node(master).crash();
+    reshard(cluster, 1);
+    cluster.world.runFor(5_000);
+    SimSentinel sentinel = cluster.sentinels.values().iterator().next();
+    assertThat(sentinel.core.views(sentinel.clockMs()).moves().getFirst().problemReason())
+        .contains(master, "is down");
+  }
+
+  @Test
   void reshardingAddsAndRemovesShardsWithEvenSlots() {
     for (long seed : Seeds.range(3)) {
       Cluster cluster = ready(seed, 3);

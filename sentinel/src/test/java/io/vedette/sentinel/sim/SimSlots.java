@@ -3,6 +3,7 @@ package io.vedette.sentinel.sim;
 import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.CaughtUp;
 import io.vedette.control.message.CopyRole;
+import io.vedette.control.message.ProcessRelease;
 import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
@@ -228,6 +229,11 @@ final class SimSlots {
 
   List<SlotMoveProgress> progress() {
     List<SlotMoveProgress> all = new ArrayList<>();
+    if (topology.awaitsKeyCheck() && node.release.equals(ProcessRelease.OWN)) {
+      all.add(
+          new SlotMoveProgress(
+              topology.moves().getFirst().since(), SlotMoveProgress.Stage.COPYING, 0, 0, -1, ""));
+    }
     if (arriving != null) {
       SlotMoveProgress.Stage stage =
           follows ? SlotMoveProgress.Stage.FOLLOWING : SlotMoveProgress.Stage.COPYING;

@@ -103,6 +103,61 @@ class UpgradeSimTest {
     assertThat(level()).isEqualTo(FeatureLevel.SUPPORTED);
   }
 
+  private Optional<Refusal> reshard() {
+    return sentinel(1).core.requestReshard(3, sentinel(1).clockMs());
+  }
+
+  private void startHeldUpgrade() {
+    start(1);
+    assertThat(request(UpgradeStep.HOLD)).isEmpty();
+    restart(ProcessRelease.OWN, "node-1", "node-2", "node-3");
+  }
+
+  @Test
+  void aFirstReshardIsRefusedWhileAMasterIsOld() {
+    start(1);
+    assertThat(reshard().orElseThrow().reason())
+        .contains("upgrade", cluster.topology().shards().getFirst().master());
+  }
+
+  @Test
+  void aFirstReshardIsRefusedWhileASentinelIsOld() {
+    startHeldUpgrade();
+    sentinel(1)
+        .receive(
+            new Announce(
+                    new Endpoint("s", 2),
+                    Cluster.DATABASE,
+                    Role.SENTINEL,
+                    "sentinel-2",
+                    1,
+                    "s",
+                    2,
+                    1,
+                    cluster.topology().version())
+                .withNotices(Notices.NONE.withRelease(ProcessRelease.RELEASE_0_6)));
+    assertThat(reshard().orElseThrow().reason()).contains("upgrade", "s:2");
+  }
+
+  @Test
+  void aFirstReshardWorksDuringAHeldUpgrade() {
+    startHeldUpgrade();
+    assertThat(reshard()).isEmpty();
+    cluster.world.runFor(10_000);
+    assertThat(cluster.topology().hasMoved()).isTrue();
+    assertThat(level()).isEqualTo(FeatureLevel.RELEASE_0_6);
+  }
+
+  @Test
+  void aRollbackCancelsAFirstReshardThatIsOnlyPlanned() {
+    startHeldUpgrade();
+    assertThat(reshard()).isEmpty();
+    cluster.nodes.values().forEach(node -> node.release = ProcessRelease.RELEASE_0_6);
+    cluster.world.runFor(10_000);
+    assertThat(cluster.topology().moves()).isEmpty();
+    assertThat(cluster.topology().shards()).hasSize(2);
+  }
+
   @Test
   void theLevelRisesWhenTheLastNodeIsUpgraded() {
     start(1);

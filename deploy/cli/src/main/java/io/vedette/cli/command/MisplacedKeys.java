@@ -39,8 +39,10 @@ final class MisplacedKeys {
    * Lists such keys, and throws if there are any.
    *
    * @param refusal names what does not happen in that case
+   * @param mastersCheck whether the masters check their keys too, so that a scan may fail
    */
-  static void requireNone(ClusterView view, String refusal, Consumer<String> progress) {
+  static void requireNone(
+      ClusterView view, String refusal, boolean mastersCheck, Consumer<String> progress) {
     ClusterException.require(!view.shards().isEmpty(), "no sentinel reports the shards");
     List<String> findings =
         view.shards().stream()
@@ -48,7 +50,7 @@ final class MisplacedKeys {
             .flatMap(
                 shard ->
                     new MisplacedKeys(shard, view.placement(), progress)
-                        .find(view.inventory().access()).stream())
+                        .find(view.inventory().access(), mastersCheck).stream())
             .toList();
     ClusterException.require(
         findings.isEmpty(),
@@ -61,7 +63,7 @@ final class MisplacedKeys {
             + " too: decide which value to keep.");
   }
 
-  private Optional<String> find(ClientAccess access) {
+  private Optional<String> find(ClientAccess access, boolean mastersCheck) {
     String name = shard.name() + " at " + shard.master().address();
     progress.accept("checking the keys of " + name);
     try (RespClient master =
@@ -71,7 +73,9 @@ final class MisplacedKeys {
         scan(master, databases.group(1));
       }
     } catch (IOException e) {
-      throw new ClusterException("cannot check the keys of " + name + ": " + e.getMessage());
+      String failure = "cannot scan the keys of " + name + ": " + e.getMessage();
+      ClusterException.require(mastersCheck, failure);
+      progress.accept(failure + "; the master checks them itself");
     }
     return misplaced == 0 ? Optional.empty() : Optional.of("  " + name + " has " + misplaced);
   }

@@ -95,20 +95,23 @@ final class ReshardCommand implements Callable<Integer> {
     ClusterInventory inventory = cluster.inventory();
     ReshardClient client = new ReshardClient(inventory, System.out::println);
     // The masters check their keys too, but only after the sentinels have created the new shards.
-    if (!operation.cancels && !isDryRun && client.layout().acceptsForeignKeys()) {
-      requireNoMisplacedKeys(inventory);
+    if (!operation.cancels && !isDryRun) {
+      ShardLayout layout = client.layout();
+      if (layout.acceptsForeignKeys() || layout.hasMisplacedKeys()) {
+        requireNoMisplacedKeys(inventory, layout.checksKeys());
+      }
     }
     try {
       return reshard(inventory, client, newPlacement);
     } catch (MisplacedKeysException e) {
-      requireNoMisplacedKeys(inventory);
+      requireNoMisplacedKeys(inventory, true);
       throw e;
     }
   }
 
-  private static void requireNoMisplacedKeys(ClusterInventory inventory) {
+  private static void requireNoMisplacedKeys(ClusterInventory inventory, boolean mastersCheck) {
     MisplacedKeys.requireNone(
-        ClusterView.look(inventory), "no slots were moved", System.out::println);
+        ClusterView.look(inventory), "no slots were moved", mastersCheck, System.out::println);
   }
 
   private int reshard(
@@ -130,7 +133,11 @@ final class ReshardCommand implements Callable<Integer> {
       begin(client, newPlacement);
     }
     if (!returnsAtOnce) {
-      client.await(Objects.requireNonNullElse(operation.shards, 0));
+      if (operation.cancels) {
+        client.awaitCancel();
+      } else {
+        client.await(Objects.requireNonNullElse(operation.shards, 0));
+      }
       System.out.printf(Locale.ROOT, "done after %.1f s%n", (System.nanoTime() - startNs) / 1e9);
     }
     return 0;

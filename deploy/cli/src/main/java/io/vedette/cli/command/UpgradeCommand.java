@@ -190,7 +190,10 @@ final class UpgradeCommand implements Runnable {
           } else if (directive.equals(SentinelGroup.REDIRECT_FOREIGN_KEYS)) {
             requireLevel(view, FeatureLevel.RELEASE_0_9, directive);
             MisplacedKeys.requireNone(
-                ClusterView.look(inventory), directive + " was not applied", System.out::println);
+                ClusterView.look(inventory),
+                directive + " was not applied",
+                false,
+                System.out::println);
             sentinels.redirectForeignKeys();
           } else {
             proxy.require("CONFIG", "SET", directive, missing.get(directive));

@@ -12,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,6 +25,10 @@ class ReshardCommandTest {
   private volatile int shards = 1;
   private volatile int featureLevel = FeatureLevel.RELEASE_0_8.number();
   private volatile List<String> rules = List.of("old:");
+  private volatile int acceptsForeignKeys;
+  private volatile boolean checksKeys = true;
+  private volatile String misplacedKeys = "";
+  private volatile boolean findsMisplacedKeys;
 
   ReshardCommandTest() throws IOException {
     proxy.answer(_ -> new ErrorReply("ERR unknown subcommand"));
@@ -33,22 +38,26 @@ class ReshardCommandTest {
 
   private Object topology() {
     List<Object> node = proxy.entry("node", "node-1", true);
-    return List.of(
-        "shards",
-        Collections.nCopies(shards, ScriptedProcess.shard(node, node)),
-        "processes",
+    List<Object> fields = new ArrayList<>(List.of("upgrade", upgrade(), "placement-rules", rules));
+    fields.addAll(
         List.of(
-            sentinel.entry("sentinel", "sentinel-1", true), proxy.entry("proxy", "proxy-1", true)),
-        "upgrade",
-        upgrade(),
-        "placement-rules",
-        rules);
+            "shards",
+            Collections.nCopies(shards, ScriptedProcess.shard(node, node)),
+            "processes",
+            List.of(
+                sentinel.entry("sentinel", "sentinel-1", true),
+                proxy.entry("proxy", "proxy-1", true))));
+    if (checksKeys) {
+      fields.addAll(List.of("misplaced-keys", misplacedKeys));
+    }
+    return fields;
   }
 
   private List<Object> upgrade() {
     List<Object> fields = new ArrayList<>(List.of("feature-level", featureLevel));
     fields.addAll(List.of("supported-level", featureLevel, "held", 0, "holds", 0));
     fields.addAll(List.of("waiting-for", List.of(), "missing-defaults", List.of()));
+    fields.addAll(List.of("accepts-foreign-keys", acceptsForeignKeys));
     return fields;
   }
 
@@ -61,6 +70,8 @@ class ReshardCommandTest {
       return new ErrorReply("ERR unknown command");
     } else if (refusals.getAndDecrement() > 0) {
       return new ErrorReply("TRYAGAIN the master has not measured its slots");
+    } else if (findsMisplacedKeys) {
+      misplacedKeys = "shard-0 holds 2 keys of other shards";
     } else {
       shards = Integer.parseInt(arguments.getLast());
     }
@@ -95,6 +106,27 @@ class ReshardCommandTest {
     shards = shardsBefore;
     assertThat(reshard(options)).isEqualTo(status);
     assertThat(String.join("; ", requests)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0, RESHARD 3", "false, 1, ''"})
+  void aFailedScanPreventsAReshardOnlyIfTheSentinelsDoNotCheckTheKeys(
+      boolean sentinelsCheck, int status, String expected) {
+    shards = 2;
+    acceptsForeignKeys = 1;
+    checksKeys = sentinelsCheck;
+    assertThat(reshard("--shards 3")).isEqualTo(status);
+    assertThat(String.join("; ", requests)).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--shards 3, 1", "--balance, 1", "--cancel, 0"})
+  @Timeout(60)
+  void reportsThatTheSentinelsHaveFoundMisplacedKeys(String options, int status) {
+    shards = 2;
+    findsMisplacedKeys = true;
+    assertThat(reshard(options)).isEqualTo(status);
+    assertThat(requests).hasSize(1);
   }
 
   @Test

@@ -51,10 +51,6 @@ public final class ReshardClient {
       long keys,
       long expectedKeys,
       String problemReason) {
-    boolean isBlockedByMisplacedKeys() {
-      return phase.equals("planned") && keys > 0;
-    }
-
     /** Describes the migration for the operator. */
     public String text() {
       String what = "slots " + slots + " " + from + " -> " + to + ": " + phase;
@@ -266,7 +262,15 @@ public final class ReshardClient {
 
   private boolean hasBegun(List<Reply> slotsBefore) {
     Map<String, Reply> topology = sentinels.topology();
+    requireNoMisplacedKeys(topology);
     return !moves(topology).isEmpty() || !slots(topology).equals(slotsBefore);
+  }
+
+  private static void requireNoMisplacedKeys(Map<String, Reply> topology) {
+    String finding = ShardLayout.misplacedKeys(topology);
+    if (!finding.isEmpty() && moves(topology).isEmpty()) {
+      throw new MisplacedKeysException(finding);
+    }
   }
 
   private static List<Reply> slots(Map<String, Reply> topology) {
@@ -292,13 +296,21 @@ public final class ReshardClient {
    * It never repeats the request, because another operator may have canceled it.
    *
    * @param shards the expected number of shards; 0 for any
-   * @throws MisplacedKeysException after it has canceled a reshard that such keys prevent
+   * @throws MisplacedKeysException if the sentinels have canceled the reshard because of such keys
    */
   public void await(int shards) {
+    await(shards, ReshardClient::requireNoMisplacedKeys);
+  }
+
+  /** Waits until the migrations that {@link #cancel} has left have ended. */
+  public void awaitCancel() {
+    await(0, _ -> {});
+  }
+
+  private void await(int shards, Consumer<Map<String, Reply>> check) {
     long idleSinceMs = nowMs();
     long lastReportMs = idleSinceMs - REPORT_INTERVAL_MS;
     boolean hasBegun = false;
-    boolean isRefused = false;
     String told = "";
     while (true) {
       boolean hasExpired = (hasBegun ? SETTLING : timeout).hasExpiredSince(idleSinceMs);
@@ -306,14 +318,10 @@ public final class ReshardClient {
       List<Move> moves = moves(topology);
       int count = topology.get("shards").items().size();
       long nowMs = nowMs();
-      if (moves.stream().anyMatch(Move::isBlockedByMisplacedKeys)) {
-        isRefused = true;
-        cancel();
-      } else if (!moves.isEmpty()) {
+      check.accept(topology);
+      if (!moves.isEmpty()) {
         idleSinceMs = nowMs;
         hasBegun = true;
-      } else if (isRefused) {
-        throw new MisplacedKeysException();
       } else if (shards == 0 || count == shards) {
         return;
       } else if (hasExpired) {
@@ -323,10 +331,7 @@ public final class ReshardClient {
       }
       boolean isOverdue = !hasBegun && nowMs - idleSinceMs >= OVERDUE_MS;
       String text = isOverdue ? "waiting for resharding to begin" : text(moves);
-      if (!isRefused
-          && !text.isEmpty()
-          && !text.equals(told)
-          && nowMs - lastReportMs >= REPORT_INTERVAL_MS) {
+      if (!text.isEmpty() && !text.equals(told) && nowMs - lastReportMs >= REPORT_INTERVAL_MS) {
         progress.accept(text);
         told = text;
         lastReportMs = nowMs;

@@ -13,12 +13,16 @@ import java.util.Map;
  * @param masters the master of each shard
  * @param allowsRules whether the cluster's feature level includes placement rules
  * @param acceptsForeignKeys whether a shard's own port accepts the keys of other shards
+ * @param checksKeys whether the sentinels check for such keys before the first migration
+ * @param hasMisplacedKeys whether that check has found keys that are still there
  */
 public record ShardLayout(
     List<Address> masters,
     KeyPlacement placement,
     boolean allowsRules,
-    boolean acceptsForeignKeys) {
+    boolean acceptsForeignKeys,
+    boolean checksKeys,
+    boolean hasMisplacedKeys) {
   static ShardLayout of(Map<String, Reply> topology) {
     List<Address> masters =
         topology.get("shards").items().stream()
@@ -27,7 +31,7 @@ public record ShardLayout(
             .toList();
     Reply rules = topology.get("placement-rules");
     if (rules == null) {
-      return new ShardLayout(masters, KeyPlacement.DEFAULT, false, false);
+      return new ShardLayout(masters, KeyPlacement.DEFAULT, false, false, false, false);
     }
     Map<String, Reply> upgrade = topology.get("upgrade").fields();
     int level = Integer.parseInt(upgrade.get("feature-level").text());
@@ -35,7 +39,14 @@ public record ShardLayout(
         masters,
         KeyPlacement.of(rules.items().stream().map(Reply::text).toList()),
         level >= FeatureLevel.RELEASE_0_8.number(),
-        upgrade.getOrDefault("accepts-foreign-keys", new Reply.Nil()).text().equals("1"));
+        upgrade.getOrDefault("accepts-foreign-keys", new Reply.Nil()).text().equals("1"),
+        topology.containsKey("misplaced-keys"),
+        !misplacedKeys(topology).isEmpty());
+  }
+
+  /** Returns which shards hold misplaced keys; empty if none is known to. */
+  static String misplacedKeys(Map<String, Reply> topology) {
+    return topology.getOrDefault("misplaced-keys", new Reply.Text("")).text();
   }
 
   public int shards() {

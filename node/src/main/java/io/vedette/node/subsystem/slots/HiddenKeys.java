@@ -178,12 +178,17 @@ final class HiddenKeys {
       Fate leftOver = moving.hidden().isEmpty() ? Fate.STALE : Fate.LEFT;
       return new MigratingKeys(placement, hidden, arrives ? Fate.ARRIVING : leftOver);
     }
-    if (mayHaveMisplacedKeys || moving.isCheckDue()) {
+    if (mayHaveMisplacedKeys || moving.countsMisplacedKeys()) {
       return new MigratingKeys(placement, otherSlots(), Fate.MISPLACED);
     }
     return moving.leaving().isEmpty()
         ? null
         : new MigratingKeys(placement, moving.leaving(), Fate.LEAVING);
+  }
+
+  /** Stops counting the keys that no longer need a count. */
+  void updateCountedSlots() {
+    copy.keyspace().migration().set(present());
   }
 
   /** Does periodic work, and recounts the keys if the data has been replaced. */
@@ -200,7 +205,7 @@ final class HiddenKeys {
         copy.keyspace().migration().set(present());
       }
     }
-    if (!moving.hidden().isEmpty() || !moving.leaving().isEmpty() || moving.isCheckDue()) {
+    if (!moving.hidden().isEmpty() || !moving.leaving().isEmpty() || moving.countsMisplacedKeys()) {
       count();
     }
     if (deletion != null) {
@@ -214,7 +219,7 @@ final class HiddenKeys {
         && deletion == null
         && !mayHaveStaleKeys
         && !mayHaveMisplacedKeys
-        && !moving.isCheckDue()
+        && !moving.countsMisplacedKeys()
         && moving.hidden().isEmpty()
         && moving.leaving().isEmpty();
   }

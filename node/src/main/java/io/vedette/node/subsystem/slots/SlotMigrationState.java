@@ -24,6 +24,7 @@ public final class SlotMigrationState {
   private TopologyVersion checkedMove;
 
   private boolean isCheckDue;
+  private boolean hasFailedCheck;
 
   SlotMigrationState(String shard) {
     this.shard = shard;
@@ -31,7 +32,9 @@ public final class SlotMigrationState {
 
   void onTopology(Topology topology) {
     this.topology = topology;
-    isCheckDue = topology.shardsToCheck().stream().anyMatch(it -> it.name().equals(shard));
+    boolean needsCheck = topology.shardsToCheck().stream().anyMatch(it -> it.name().equals(shard));
+    isCheckDue = needsCheck && topology.awaitsKeyCheck();
+    hasFailedCheck &= needsCheck;
     hidden = SlotSet.NONE;
     leaving = SlotSet.NONE;
     for (SlotMove move : topology.moves()) {
@@ -77,6 +80,19 @@ public final class SlotMigrationState {
   /** Whether the sentinels wait for this shard's count of misplaced keys. */
   boolean isCheckDue() {
     return isCheckDue;
+  }
+
+  /** Whether this master has found misplaced keys for a reshard, and still holds some. */
+  boolean hasFailedCheck() {
+    return hasFailedCheck;
+  }
+
+  void setCheckFailed(boolean hasFailed) {
+    hasFailedCheck = hasFailed;
+  }
+
+  boolean countsMisplacedKeys() {
+    return isCheckDue || hasFailedCheck;
   }
 
   /** Whether this copy has found no misplaced key for the current reshard. */

@@ -114,7 +114,9 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
             copy.keyspace(),
             migrationState,
             own,
-            () -> !replication.isReplica() && !commandPath.isScriptPaused());
+            hidden,
+            replication::isReplica,
+            commandPath::isScriptPaused);
     this.memory = memory;
     this.weightSampler = new SlotWeightSampler(copy, recorder, memory);
     this.durability = new ImportDurability(copy, migrationState, replication);

@@ -80,6 +80,10 @@ final class MigratingKeysRig {
         .orElseThrow();
   }
 
+  void planned() {
+    topology(true, "shard-0", "shard-1", Phase.PLANNED, false);
+  }
+
   void leaving() {
     topology(true, "shard-0", "shard-1", Phase.COPYING, false);
   }

@@ -6,8 +6,7 @@ import io.vedette.protocol.topology.TopologyVersion;
  * A master's progress in one incoming or outgoing slot migration.
  *
  * @param move identifies the migration; see {@link io.vedette.protocol.topology.SlotMove#since}
- * @param keys the number of keys copied so far, or still to be deleted. For a planned migration, it
- *     is the number of misplaced keys
+ * @param keys the number of keys copied so far, or still to be deleted
  * @param expectedKeys the total number of keys to copy, as far as known
  * @param reachedOffset the offset in the other master's stream up to which everything has been
  *     received; -1 if there is none yet
@@ -20,6 +19,9 @@ public record SlotMoveProgress(
     long expectedKeys,
     long reachedOffset,
     String problemReason) {
+  /** Takes the place of a migration in a report of misplaced keys, which outlasts the plan. */
+  public static final TopologyVersion MISPLACED_KEYS = TopologyVersion.NONE;
+
   /** The master's stage in the migration. */
   public enum Stage {
     /** Deleting the leftovers of earlier attempts, or copying keys. */

@@ -37,6 +37,7 @@ class MisplacedKeysSimTest {
   private final SimNetwork network = new SimNetwork(scheduler, 1_000);
   private final SimProcess host = new SimProcess(network, "clients");
   private SimCluster cluster;
+  private SentinelGroup ofNewDatabase;
 
   @BeforeEach
   void startOldDatabase() {
@@ -48,6 +49,7 @@ class MisplacedKeysSimTest {
     cluster.startAll();
     assertThat(cluster.awaitHealthy(TIMEOUT_MS)).isTrue();
     SentinelGroup group = cluster.topology().sentinels();
+    ofNewDatabase = group;
     Map<String, Integer> settings = new HashMap<>(group.settings());
     settings.remove(SentinelGroup.REDIRECT_FOREIGN_KEYS);
     restartSentinels(
@@ -79,7 +81,20 @@ class MisplacedKeysSimTest {
     assertThat(call(1, "SET {b}new 1")).isEqualTo("OK");
     assertThat(cluster.topology().acceptsForeignKeys()).isTrue();
 
+    assertThat(cluster.topology().moves()).isEmpty();
+    assertThat(cluster.topology().shards()).hasSize(2);
+    for (SimSentinel sentinel : cluster.sentinels()) {
+      assertThat(sentinel.problems())
+          .singleElement()
+          .asString()
+          .contains("shard-1 holds", "keys of other shards");
+      assertThat(sentinel.requestReshard(shards)).isFalse();
+    }
+
     assertThat(call(1, "DEL b {b}new")).isEqualTo("2");
+    scheduler.runFor(1_000);
+    assertThat(cluster.sentinels().getFirst().problems()).isEmpty();
+    reshard(shards);
     awaitShards(shards);
     assertThat(cluster.topology().sentinels().redirectsForeignKeys()).isTrue();
   }
@@ -94,26 +109,32 @@ class MisplacedKeysSimTest {
   }
 
   @Test
+  void aNewDatabaseKeepsAMisplacedKeyFromTheFilesOfAnOldOne() {
+    assertThat(call(0, "SET a kept")).isEqualTo("OK");
+    restartSentinels(ofNewDatabase);
+    reshard(3);
+    scheduler.runFor(STALL_MS);
+    assertThat(call(0, "GET a")).isEqualTo("kept");
+  }
+
+  @Test
   void aNewMasterChecksAgain() {
     assertThat(call(0, "SET a kept")).isEqualTo("OK");
     reshard(3);
     scheduler.runFor(STALL_MS);
     cluster.node(shard(0).master()).kill();
-    cluster.sentinels().getFirst().kill();
-    scheduler.runFor(3 * STALL_MS);
-    assertThat(call(0, "GETDEL a")).isEqualTo("kept");
-    awaitShards(3);
+    scheduler.runFor(STALL_MS);
+    reshard(3);
+    scheduler.runFor(STALL_MS);
+    assertThat(cluster.topology().moves()).isEmpty();
+    assertThat(call(0, "GET a")).isEqualTo("kept");
   }
 
   @Test
-  void aCanceledReshardAdoptsNothing() {
+  void aRefusedReshardAdoptsNothing() {
     assertThat(call(0, "SET a kept")).isEqualTo("OK");
     reshard(3);
     scheduler.runFor(STALL_MS);
-    assertThat(call(1, "SET b 1")).startsWith("MOVED");
-    cluster.sentinels().getFirst().cancelReshard();
-    awaitShards(2);
-    scheduler.runFor(1_000);
     assertThat(call(1, "SET b 1")).isEqualTo("OK");
     assertThat(call(0, "GET a")).isEqualTo("kept");
   }
@@ -135,7 +156,6 @@ class MisplacedKeysSimTest {
 
   @Test
   void aBlockedClientCannotMisplaceAKeyAfterTheCheck() {
-    assertThat(call(1, "SET b stalls")).isEqualTo("OK");
     List<Reply> replies = new ArrayList<>();
     connect(0).send(List.of(List.of("BLMOVE", "b", "a", "LEFT", "LEFT", "0")), replies::addAll);
     scheduler.runFor(100);

@@ -103,8 +103,9 @@ class SlotSourceSimTest {
     host.every(300, () -> connect().send(List.of(List.of("INCR", "a")), _ -> {}));
     scheduler.runFor(3_000);
     assertThat(cluster.sentinels().getFirst().requestReshard(2)).isTrue();
-    assertThat(scheduler.stepUntil(() -> !cluster.topology().moves().isEmpty(), TIMEOUT_MS))
-        .isTrue();
+    // The key check before the first migration needs every master.
+    assertThat(scheduler.stepUntil(() -> cluster.topology().isMigrating(), TIMEOUT_MS)).isTrue();
+    assertThat(cluster.topology().hasMoved()).isFalse();
 
     Shard lost = cluster.topology().shard("shard-1").orElseThrow();
     lost.copies().forEach(copy -> cluster.node(copy.node()).kill());
