@@ -3,13 +3,16 @@ package io.vedette.node.subsystem.aof;
 import io.vedette.protocol.aof.AofFile;
 import io.vedette.protocol.aof.AofManifest;
 import io.vedette.runtime.file.DurableFile;
+import io.vedette.runtime.file.FileErrors;
 import io.vedette.runtime.file.LockFile;
 import io.vedette.runtime.file.OwnedDirectory;
 import io.vedette.runtime.process.MemberContext;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,6 +147,9 @@ final class AofFiles {
   }
 
   static String reason(IOException e) {
+    if (e instanceof AccessDeniedException || e instanceof NoSuchFileException) {
+      return ((FileSystemException) e).getFile() + ": " + FileErrors.reason(e);
+    }
     return e.getMessage() == null ? e.toString() : e.getMessage();
   }
 

@@ -281,7 +281,7 @@ final class AofLifecycle {
                 + ", and cannot be written again. A restart loses data until that is fixed, so fetch"
                 + " the data first with 'redis-cli --rdb FILE'. The cause: "
                 + cause;
-    listener.warn("Discarding the append only file and creating a new one: " + reason);
+    listener.warn("The append only file is unusable; trying to write a new one: " + reason);
     transitionTo(State.LOST);
     errorState.fileLost(reason, context.nowNs());
     abandon();

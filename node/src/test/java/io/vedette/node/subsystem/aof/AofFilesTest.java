@@ -17,6 +17,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,6 +64,12 @@ class AofFilesTest {
     AofTaskResult done = files.run(1, new AofTask.Sync(0));
     assertThat(done.failure()).isNotNull();
     assertThat(done.syncFailed()).isTrue();
+  }
+
+  @Test
+  void aDeniedAccessIsReportedWithItsReason() {
+    assertThat(AofFiles.reason(new AccessDeniedException("/data/aof")))
+        .startsWith("/data/aof: Permission denied for user ");
   }
 
   @Test
