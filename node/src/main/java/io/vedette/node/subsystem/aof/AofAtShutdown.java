@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The position of a cluster member whose AOF was complete and durable when it stopped. A start that
- * finds less in that AOF knows that an operator has truncated it. The record may be outdated, so it
- * says nothing about a snapshot beyond this position. The methods block.
+ * The position of a cluster member whose AOF was intact when it stopped. A start that finds less in
+ * that AOF knows that an operator has truncated it. The record may be outdated, so it says nothing
+ * about a snapshot beyond this position. The methods block.
  *
- * @param writtenOffset the end of the last write
- * @param offset the end of the stream, which pings can have extended
+ * @param writtenOffset the end of the last write that was durable in the AOF
+ * @param offset the end of the stream, which pings or a master's later writes can have extended
  */
 public record AofAtShutdown(long epoch, long writtenOffset, long offset) {
   /** Returns the record beside an AOF's directory; empty if it is missing or torn. */

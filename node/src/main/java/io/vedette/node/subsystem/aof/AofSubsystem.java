@@ -160,9 +160,11 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
 
   @Override
   public void retire() {
-    if (isMember && aof.isManifestCommitted() && aof.durableOffset() >= stream.writtenOffset()) {
-      new AofAtShutdown(stream.identity().epoch(), stream.writtenOffset(), stream.offset())
-          .write(own.directory);
+    // A replica still receives its master's stream after the final fsync.
+    long durable = Math.min(aof.durableOffset(), stream.writtenOffset());
+    boolean isIntact = durable == stream.writtenOffset() || durable > 0 && aof.failure() == null;
+    if (isMember && aof.isManifestCommitted() && isIntact) {
+      new AofAtShutdown(stream.identity().epoch(), durable, stream.offset()).write(own.directory);
     }
     lock.ifPresent(AofLock::close);
   }

@@ -55,6 +55,23 @@ class TruncatedAofSimTest {
   }
 
   @Test
+  void truncatingUndoesAFlushOnAReplicaThatReceivedWritesWhileItStopped() throws IOException {
+    startAndFlush();
+    SimNode replica = cluster.nodes().getLast();
+    replica.slowDownFsyncs(100);
+    call("INCR later");
+    replica.terminate();
+    for (int i = 0; i < 10_000 && replica.isAlive(); i++) {
+      call("INCR later");
+    }
+    shutDown();
+    truncateAtFlush();
+
+    assertThat(restartAndCount()).isOne();
+    cluster.nodes().forEach(node -> assertThat(node.disk().contents()).containsKey(KEPT));
+  }
+
+  @Test
   void theSnapshotWinsAfterACrash() throws IOException {
     startAndFlush();
     cluster.processes().forEach(SimProcess::powerOff);
@@ -88,7 +105,7 @@ class TruncatedAofSimTest {
 
   private void shutDown() {
     cluster.sentinels().forEach(SimProcess::kill);
-    cluster.nodes().forEach(SimNode::terminate);
+    cluster.nodes().stream().filter(SimNode::isAlive).forEach(SimNode::terminate);
     assertThat(
             scheduler.runUntil(
                 () -> cluster.nodes().stream().noneMatch(SimNode::isAlive), TIMEOUT_MS))
