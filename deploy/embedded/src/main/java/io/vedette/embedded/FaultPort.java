@@ -108,7 +108,7 @@ final class FaultPort {
   private VedetteMember find(String name, String key) {
     return switch (name) {
       case "master" -> cluster.masterOf(key == null ? "" : key);
-      case "proxy" -> cluster.advertisedProxy();
+      case "proxy" -> cluster.proxies().size() == 1 ? cluster.proxy() : cluster.advertisedProxy();
       default -> cluster.member(name);
     };
   }

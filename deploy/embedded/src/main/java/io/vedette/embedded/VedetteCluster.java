@@ -222,6 +222,8 @@ public final class VedetteCluster implements AutoCloseable {
     return poll(
         "the sentinels agree on no running proxy",
         () -> {
+          requireAnyReachable(ProcessRole.PROXY);
+          requireAnyReachable(ProcessRole.SENTINEL);
           List<Integer> ports =
               withRole(ProcessRole.SENTINEL)
                   .filter(VedetteMember::isReachable)
@@ -232,6 +234,13 @@ public final class VedetteCluster implements AutoCloseable {
               .filter(it -> it.isReachable() && ports.equals(List.of(it.layout().port())))
               .findAny();
         });
+  }
+
+  private void requireAnyReachable(ProcessRole role) {
+    ClusterException.require(
+        withRole(role).anyMatch(VedetteMember::isReachable),
+        "every %s is down or isolated; restart or heal one of %s"
+            .formatted(role.command(), withRole(role).toList()));
   }
 
   /** Returns 0 if the sentinel names no proxy or does not answer. */
@@ -269,6 +278,7 @@ public final class VedetteCluster implements AutoCloseable {
     return await(
         "the shard of '" + key + "' has no master",
         view -> {
+          requireAnyReachable(ProcessRole.NODE);
           int slot = view.placement().slotOf(key.getBytes(StandardCharsets.UTF_8));
           return view.shards().stream()
               .filter(shard -> SlotSet.parse(shard.slots()).contains(slot))

@@ -53,6 +53,27 @@ class FaultPortTest {
   }
 
   @Test
+  void theOnlyProxyIsFoundWhileItIsDown(VedetteCluster cluster) throws IOException {
+    try (WebPort faults = FaultPort.open(cluster, LOOPBACK, 0, "")) {
+      for (String action : List.of("isolate", "heal", "crash", "restart")) {
+        assertThat(send(faults.number(), "POST /" + action + "?member=proxy"))
+            .isEqualTo("200 proxy-1");
+      }
+    }
+  }
+
+  @Test
+  void aLookupFailsAtOnceIfNoMemberCanAnswerIt(VedetteCluster cluster) {
+    cluster.proxy().isolate();
+    assertThatThrownBy(cluster::advertisedProxy).hasMessageStartingWith("every proxy is down");
+    cluster.heal();
+    cluster.member("sentinel-1").isolate();
+    assertThatThrownBy(cluster::advertisedProxy).hasMessageStartingWith("every sentinel is down");
+    cluster.member("node-1").isolate();
+    assertThatThrownBy(() -> cluster.masterOf("k")).hasMessageStartingWith("every node is down");
+  }
+
+  @Test
   void rejectsWrongParametersBeforeItActs(VedetteCluster cluster) throws IOException {
     try (WebPort faults = FaultPort.open(cluster, LOOPBACK, 0, "")) {
       int port = faults.number();
