@@ -59,15 +59,23 @@ final class AofInventory {
     reload();
     AofManifest found = onDisk();
     isManifestOwn = hasReadFiles && !found.toLoad().isEmpty() && inodes().equals(inodesAtStart);
-    // An interrupted first AOF has no base, so a base means that its manifest was deleted.
-    boolean hasBase = dataFiles().stream().anyMatch(file -> file.kind() == AofFile.Kind.BASE);
-    if (isManifestOwn || manifestBytes == null && !hasBase) {
-      // A manifest is numbered after the foreign files that were present, so those are left out.
-      Stream<AofFile> unfinished = dataFiles().stream().filter(found::precedes);
-      add(names(Stream.concat(unfinished, found.history().stream()).toList()));
+    // A manifest is numbered after the foreign files that were present, so those are left out.
+    List<AofFile> newer = dataFiles().stream().filter(found::precedes).toList();
+    if (isManifestOwn) {
       add(names(found.toLoad()));
+      add(names(found.history()));
+    }
+    // A whole newer AOF is no leftover: its manifest was deleted, or replaced by an older one.
+    boolean isWhole =
+        has(newer, AofFile.Kind.BASE) && (!isManifestOwn || has(newer, AofFile.Kind.INCREMENT));
+    if (!isWhole && (isManifestOwn || manifestBytes == null)) {
+      add(names(newer));
     }
     add(list().stream().filter(name -> AofFile.isTemporary(name, fileName)).toList());
+  }
+
+  private static boolean has(List<AofFile> files, AofFile.Kind kind) {
+    return files.stream().anyMatch(file -> file.kind() == kind);
   }
 
   /** Records closed files as this process's own, if they exist. */

@@ -2,6 +2,7 @@ package io.vedette.tests.simulation.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.subsystem.control.CrashRecord;
 import io.vedette.runtime.file.DurableFile;
 import io.vedette.testkit.FileSlip;
 import io.vedette.testkit.Seeds;
@@ -89,6 +90,22 @@ class CrashAtEveryCallSimTest {
           assertOnlyNeededFiles(repair(run), true);
           assertThat(loadKeptFiles(run)).isEqualTo(data);
         });
+  }
+
+  /** A restart loads the backup, and must not take the newer AOF beside it for a leftover. */
+  @Test
+  void anOlderBackupIsCopiedOverTheDirectoryBeforeACrash() throws IOException {
+    CrashRun run = new CrashRun(Seeds.one(1), "older backup", false, false);
+    Path older = backUp(run, AOF);
+    run.append();
+    run.rewrite();
+    String base = run.node().disk().contents().get(find(run, BASE).toString());
+    FileSlip.OVERWRITE.apply(run.path(AOF), older);
+
+    RestartedNode restarted = run.restart(run.node().disk(), new byte[CrashRecord.BYTES]);
+
+    assertThat(restarted.files()).containsValue(base);
+    assertOnlyNeededFiles(restarted, true);
   }
 
   /** The process repairs its AOF while each file of the backup is still incomplete. */
