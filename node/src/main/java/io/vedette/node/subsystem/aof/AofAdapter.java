@@ -7,6 +7,7 @@ import io.vedette.node.engine.runtime.ChildActorsAdapter;
 import io.vedette.node.engine.runtime.ShardInbox;
 import io.vedette.node.engine.runtime.ShardRuntime;
 import io.vedette.transport.AfterOutput;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -74,6 +75,11 @@ public final class AofAdapter implements AofDisk {
   @Override
   public void adoptFiles(boolean hasReadFiles) {
     disk.files().adopt(hasReadFiles);
+  }
+
+  @Override
+  public void onBaseCreated(String name) throws IOException {
+    disk.files().onBaseCreated(name);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.vedette.node.subsystem.aof;
 
+import java.io.IOException;
+
 /**
  * The asynchronous disk interface of {@link AppendOnlyFile}. Tasks are submitted, and results
  * delivered, on the shard's thread.
@@ -11,6 +13,9 @@ public interface AofDisk {
    * @param hasReadFiles whether the start has read the AOF, or chosen a newer snapshot
    */
   default void adoptFiles(boolean hasReadFiles) {}
+
+  /** Records a base file that this process has written. Blocks; any thread may call it. */
+  default void onBaseCreated(String name) throws IOException {}
 
   /**
    * Submits a task. The result goes to {@link AppendOnlyFile#done}.

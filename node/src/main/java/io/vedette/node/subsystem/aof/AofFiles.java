@@ -79,6 +79,11 @@ final class AofFiles {
     }
   }
 
+  /** See {@link AofDisk#onBaseCreated}. Thread-safe. */
+  void onBaseCreated(String name) throws IOException {
+    inventory.add(List.of(name));
+  }
+
   /** Executes a task. Never throws, even on disk or out-of-memory errors. */
   AofTaskResult run(long chain, AofTask task) {
     String failure = null;
@@ -264,10 +269,7 @@ final class AofFiles {
   private void install(AofTask.Install task) throws IOException {
     open.sync();
     check();
-    String base = task.manifest().base().orElseThrow().name();
-    Files.move(temporary(base), directory.resolve(base));
-    inventory.add(List.of(base));
-    syncDirectory();
+    inventory.requireUnchanged(task.manifest().base().stream().toList());
     ForeignAofFiles foreign = inventory.findForeignFiles(task.manifest());
     foreign.copyManifest();
     commitManifest(task.manifest());

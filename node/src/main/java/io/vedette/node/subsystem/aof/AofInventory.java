@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +26,7 @@ final class AofInventory {
   private final Path directory;
   private final Path manifest;
   private final String fileName;
-  private final Map<String, FileStamp> own = new TreeMap<>();
+  private final Map<String, FileStamp> own = new ConcurrentSkipListMap<>();
 
   /** The inodes before the load, which can take long enough for an operator to replace files. */
   private final Map<String, Object> inodesAtStart;
@@ -78,7 +79,7 @@ final class AofInventory {
     return files.stream().anyMatch(file -> file.kind() == kind);
   }
 
-  /** Records closed files as this process's own, if they exist. */
+  /** Records closed files as this process's own, if they exist. Any thread may call it. */
   void add(List<String> names) throws IOException {
     for (String name : names) {
       FileStamp stamp = FileStamp.of(directory.resolve(name));
@@ -123,12 +124,15 @@ final class AofInventory {
 
   /** Returns an empty manifest whose next files get names that nothing in the directory uses. */
   AofManifest usedSequences() throws IOException {
-    return AofManifest.empty().after(dataFiles()).after(temporaryBases()).after(onDisk().toLoad());
+    return AofManifest.empty()
+        .after(dataFiles())
+        .after(parse(list(), AofFile.TEMPORARY + fileName))
+        .after(onDisk().toLoad());
   }
 
   /** Returns this process's files that neither this manifest nor the one on disk needs. */
   List<FileStamp> obsoleteFiles(AofManifest active) throws IOException {
-    add(names(temporaryBases()));
+
     List<String> obsolete = new ArrayList<>(unlisted(active));
     obsolete.removeAll(names(onDisk().toLoad()));
     return obsolete.stream().map(own::get).toList();
@@ -194,10 +198,6 @@ final class AofInventory {
 
   private List<AofFile> dataFiles() throws IOException {
     return parse(list(), fileName);
-  }
-
-  private List<AofFile> temporaryBases() throws IOException {
-    return parse(list(), AofFile.TEMPORARY + fileName);
   }
 
   private static List<AofFile> parse(List<String> names, String prefix) {

@@ -76,7 +76,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
             own,
             stream.log(),
             this,
-            new FileBaseSnapshots(own.directory, stream, snapshots),
+            new FileBaseSnapshots(own.directory, stream, snapshots, disk),
             disk,
             this);
     copy.commands().registerLazily(CommandCategory.ADMIN, all -> AofCommands.register(all, aof));

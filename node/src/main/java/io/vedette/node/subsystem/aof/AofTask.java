@@ -82,8 +82,8 @@ public sealed interface AofTask {
   record Reopen(AofManifest manifest, long validBytes, long offset) implements AofTask {}
 
   /**
-   * Fsyncs the open incremental file, gives the temporary base its name, and installs a manifest.
-   * Then it moves foreign files away, and deletes obsolete ones in the background.
+   * Fsyncs the open incremental file and installs a manifest. Then it moves foreign files away, and
+   * deletes obsolete ones in the background.
    *
    * @param offset the replication offset written so far
    */

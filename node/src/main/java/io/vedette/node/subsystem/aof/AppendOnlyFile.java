@@ -24,9 +24,10 @@ public final class AppendOnlyFile implements Durability {
       Refusal.of(ErrorCode.MISCONF, "Errors writing to the AOF file: the disk does not respond");
 
   /**
-   * A write can wait for a running fsync, five that start a rewrite, four that end it, and its own.
+   * A write can wait for a running fsync, five that start a rewrite, three that end it, and its
+   * own.
    */
-  private static final int MAX_FSYNCS_PER_WAIT = 11;
+  private static final int MAX_FSYNCS_PER_WAIT = 10;
 
   /**
    * A larger write outlasts the wait, which would only confine the disk thread to this thread's

@@ -3,7 +3,6 @@ package io.vedette.node.subsystem.aof;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.subsystem.snapshot.FileSnapshots;
 import io.vedette.node.subsystem.snapshot.SnapshotTarget;
-import io.vedette.protocol.aof.AofFile;
 import java.nio.file.Path;
 
 /**
@@ -16,13 +15,15 @@ final class FileBaseSnapshots implements BaseSnapshots {
   private final Path directory;
   private final WriteStream stream;
   private final FileSnapshots snapshots;
+  private final AofDisk disk;
 
   /** The number of the running base snapshot; 0 for none. */
   private long snapshot;
 
   private long lastSnapshot;
 
-  FileBaseSnapshots(Path directory, WriteStream stream, FileSnapshots snapshots) {
+  FileBaseSnapshots(Path directory, WriteStream stream, FileSnapshots snapshots, AofDisk disk) {
+    this.disk = disk;
     this.directory = directory;
     this.stream = stream;
     this.snapshots = snapshots;
@@ -33,7 +34,7 @@ final class FileBaseSnapshots implements BaseSnapshots {
     long number = lastSnapshot + 1;
     boolean begun =
         snapshots.begin(
-            new SnapshotTarget(directory.resolve(AofFile.TEMPORARY + file), true),
+            new SnapshotTarget(directory.resolve(file), true, () -> disk.onBaseCreated(file)),
             stream.identity(),
             new FileSnapshots.Listener() {
               @Override

@@ -27,7 +27,7 @@ final class SnapshotFileAdapter implements SnapshotPorts {
     SnapshotFileWriter writer =
         new SnapshotFileWriter(
             target,
-            target.aofBase() ? target.path() : TemporaryFiles.nextSiblingPath(target.path()),
+            target.temporary(),
             settings,
             target.aofBase() ? DiskStep.NONE : saves.directory::create);
     ChildActorsAdapter.Child<SnapshotFileActor.Command> actor =

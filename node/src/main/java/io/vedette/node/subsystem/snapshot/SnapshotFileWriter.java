@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.snapshot;
 import io.vedette.protocol.rdb.RdbDraft;
 import io.vedette.protocol.rdb.RdbFinisher;
 import io.vedette.runtime.file.DiskStep;
+import io.vedette.runtime.file.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -88,7 +89,11 @@ final class SnapshotFileWriter {
     }
     channel.force(true);
     channel.close();
-    if (!target.aofBase()) {
+    if (target.aofBase()) {
+      Files.move(temporary, target.path());
+      target.onBaseCreated().run();
+      DurableFile.syncDirectory(target.path().toAbsolutePath().getParent());
+    } else {
       KnownSnapshots.install(temporary, target.path());
     }
     return bytes;

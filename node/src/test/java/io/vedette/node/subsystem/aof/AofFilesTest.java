@@ -94,7 +94,7 @@ class AofFilesTest {
     int rewrittenAt = stream.size();
     write("SET", "b", "2");
     assertThat(loaded()).isEqualTo(text(0));
-    Files.writeString(directory.resolve("temp-" + base), "RDB");
+    writeBase(base);
     assertThat(loaded()).as("before the manifest names the base").isEqualTo(text(0));
     AofManifest rewritten = chain.rewritten();
     run(new AofTask.Install(rewritten, stream.size()));
@@ -175,7 +175,7 @@ class AofFilesTest {
     run(new AofTask.Prepare());
     run(new AofTask.Increment(chain.takeIncrement(), head(), false));
     AofFile base = chain.takeBase();
-    Files.writeString(directory.resolve("temp-" + base.name()), "RDB");
+    writeBase(base.name());
 
     run(new AofTask.Install(AofManifest.empty().withNextIncrement(NAME).withBase(base, 1), 0));
 
@@ -284,11 +284,16 @@ class AofFilesTest {
     chain.continued(first, 0);
     write("SET", "a", "1");
     assertThat(loaded()).as("nothing is in force").isEmpty();
-    Files.writeString(directory.resolve("temp-" + base), "RDB");
+    writeBase(base);
     AofManifest manifest = chain.rewritten();
     run(new AofTask.Install(manifest, stream.size()));
     chain.installed(manifest, 3);
     assertThat(loaded()).isEqualTo(text(0));
+  }
+
+  private void writeBase(String name) throws IOException {
+    Files.writeString(directory.resolve(name), "RDB");
+    files.onBaseCreated(name);
   }
 
   private AofTaskResult run(AofTask task) {

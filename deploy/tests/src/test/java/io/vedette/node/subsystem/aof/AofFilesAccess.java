@@ -25,6 +25,10 @@ public final class AofFilesAccess {
     files.adopt(hasReadFiles);
   }
 
+  public void onBaseCreated(String name) throws IOException {
+    files.onBaseCreated(name);
+  }
+
   /** Runs a task and deletes the files that the manifest no longer lists. */
   public AofTaskResult run(long chain, AofTask task) {
     AofTaskResult done = files.run(chain, task);

@@ -21,12 +21,7 @@ public final class SnapshotFileAccess implements SnapshotFile {
       SnapshotSettings settings,
       Executor disk,
       Consumer<SnapshotFileEvent> shard) {
-    this.writer =
-        new SnapshotFileWriter(
-            target,
-            target.aofBase() ? target.path() : TemporaryFiles.nextSiblingPath(target.path()),
-            settings,
-            DiskStep.NONE);
+    this.writer = new SnapshotFileWriter(target, target.temporary(), settings, DiskStep.NONE);
     this.number = number;
     this.disk = disk;
     this.shard = shard;

@@ -7,6 +7,7 @@ import io.vedette.node.subsystem.aof.AofTaskResult;
 import io.vedette.node.subsystem.aof.LoopWritePolicyAccess;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.tests.simulation.world.ProtocolEvent;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,11 @@ final class SimAofDisk implements AofDisk {
   @Override
   public void adoptFiles(boolean hasReadFiles) {
     files.adopt(hasReadFiles);
+  }
+
+  @Override
+  public void onBaseCreated(String name) throws IOException {
+    files.onBaseCreated(name);
   }
 
   @Override

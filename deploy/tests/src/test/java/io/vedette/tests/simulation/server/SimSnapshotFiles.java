@@ -88,6 +88,7 @@ final class SimSnapshotFiles implements SnapshotPorts {
       Path temporary = target.path().resolveSibling("temp.rdb");
       try {
         DurableFile.replace(target.path(), temporary, ByteBuffer.wrap(content.toByteArray()));
+        target.onBaseCreated().run();
       } catch (IOException e) {
         fail(temporary, e);
         return;
