@@ -239,8 +239,10 @@ public final class VedetteCluster implements AutoCloseable {
   private void requireAnyReachable(ProcessRole role) {
     ClusterException.require(
         withRole(role).anyMatch(VedetteMember::isReachable),
-        "every %s is down or isolated; restart or heal one of %s"
-            .formatted(role.command(), withRole(role).toList()));
+        "every "
+            + role.command()
+            + " is down or isolated; restart or heal one of "
+            + withRole(role).toList());
   }
 
   /** Returns 0 if the sentinel names no proxy or does not answer. */
