@@ -26,7 +26,7 @@ build_package() {
   mkdir -p "$directory/bin" "$directory/lib" "$directory/share" || exit
   copy_jars "$directory/lib" "$arch"
   cp "$home/deploy/package/vedette" "$directory/bin/"
-  cp "$home"/deploy/package/{launch.sh,jit-commands} "$directory/lib/"
+  cp -r "$home"/deploy/package/{launch.sh,jit-commands,jvm} "$directory/lib/"
   cp -r "$home/deploy/package"/{config,systemd,haproxy,image,kubernetes} "$home/deploy/monitoring" "$directory/share/"
   # The chart links to the alert rules.
   mkdir "$directory/share/helm" && cp -rL "$home/deploy/package/helm/vedette" "$directory/share/helm/"

@@ -196,78 +196,43 @@ join_jars() {
   done
 }
 
+# COMMAND: selects the compilers and the heap size of a tool.
+tune_tool() {
+  # Only the C2 compiler uses the CPU's SHA-256 instructions.
+  case $1 in
+    # A restore keeps this many connections to S3 busy.
+    backup | restore) jvm+=(-Dhttp.maxConnections=32) ;;
+    *) jvm+=(-XX:TieredStopAtLevel=1) ;;
+  esac
+  # These hold whole values (512 MiB) and transactions (1 GiB), twice while their buffer grows.
+  case $1 in
+    check-aof | check-rdb | backup | restore | lost-writes | import | cli) jvm+=(-Xmx3g -XX:MaxNewSize=64m) ;;
+    *) jvm+=(-Xmx512m) ;;
+  esac
+}
+
+# ROLE CLASS [ARGUMENT...]: replaces the shell with a JVM. The fixed options are in the argument files in jvm/.
 run() {
-  local role=$1 main=$2 class_path
+  local role=$1 main=$2 lib=${BASH_SOURCE[0]%/*} class_path
   shift 2
   join_jars "$role"
-  jvm=(-XX:+UseCompactObjectHeaders --sun-misc-unsafe-memory-access=allow
-    --add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-exports java.base/jdk.internal.vm=ALL-UNNAMED
-    --enable-native-access=ALL-UNNAMED -XX:-UsePerfData
-    # Leak detection records stack traces, which is too expensive outside tests.
-    -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false
-    # Makes vmstat and top report a waiting event loop as idle instead of iowait.
-    -Dio.netty.iouring.enterNoIoWaitEnabled=true
-    # A restarted host may have a new address.
-    -Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=0)
+  jvm=("@$lib/jvm/common.args")
   # Netty unpacks its native libraries to a file, and /tmp may be full or mounted noexec.
   [ -z "${natives:-}" ] || jvm+=("-Dio.netty.native.workdir=$natives")
   if [ "$role" != deploy ]; then
-    # Higher JIT thresholds skip code that runs only at startup, which halves the CPU time of a start. Hot code reaches
-    # them within a second under load.
-    jvm+=(-XX:Tier3InvocationThreshold=500 -XX:Tier3MinInvocationThreshold=250 -XX:Tier3CompileThreshold=15000
-      -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=300000
-      -XX:Tier4BackEdgeThreshold=400000 "-XX:CompileCommandFile=${BASH_SOURCE[0]%/*}/jit-commands")
+    jvm+=("@$lib/jvm/jit.args" "-XX:CompileCommandFile=$lib/jit-commands")
     # Memory that buffers and compilers have used and freed would otherwise stay with the process.
     export MALLOC_ARENA_MAX=2
     # On other systems, the JVM warns that it cannot trim.
     [[ $OSTYPE != linux* ]] || jvm+=(-XX:TrimNativeHeapInterval=5000)
   fi
+  case $role in server | node | proxy) jvm+=("@$lib/jvm/data-plane.args") ;; esac
+  case $role in node | proxy) [ "${VEDETTE_WARM_UP:-}" = never ] || jvm+=("@$lib/jvm/warm-up.args") ;; esac
+  jvm+=("@$lib/jvm/$role.args")
   case $role in
-    server | node | proxy)
-      # Lua scripts recurse on the event loop's stack, and large scripts must be JIT-compiled too.
-      jvm+=(-Xss8m -XX:-DontCompileHugeMethods)
-      # Code that was discarded for an unexpected branch is compiled with all its branches, so that the next load keeps it.
-      # That code is slightly slower, which shows in the pipelines of a standalone server.
-      [ "$role" = server ] || jvm+=(-XX:PerMethodTrapLimit=1)
-      # A round of the warm-up is expensive in a cluster, so the command path must reach the C2 compiler after fewer calls.
-      if [ "$role" != server ] && [ "${VEDETTE_WARM_UP:-}" != never ]; then
-        jvm+=(-XX:CompileCommand=quiet
-          "-XX:CompileCommand=CompileThresholdScaling,"{io.vedette.{node,store,protocol,transport},io.netty,akka.dispatch}".*::*,0.15")
-        # Heartbeats use these packages even if no client does. The last matching pattern applies.
-        jvm+=("-XX:CompileCommand=CompileThresholdScaling,"io.netty.{handler.ssl,channel.nio,channel.socket.nio}".*::*,1.0")
-      fi
-      # The heap grows and shrinks with the data (see SoftHeapLimit). An object that survives two collections is most likely
-      # stored data, so it is promoted early.
-      jvm+=(-XX:+UseZGC -Xms8m -XX:+UnlockDiagnosticVMOptions -XX:ZTenuringThreshold=1)
-      # By default ZGC waits until a tenth of the heap is used. A proxy stores no data, so frequent collections are cheap.
-      if [ "$role" = proxy ]; then
-        jvm+=(-XX:ZCollectionIntervalMinor=5 -XX:ZUncommitDelay=3)
-        # Its buffers may exceed its heap. MemoryBudgets keeps them far below this limit.
-        jvm+=(-Dvedette.memory.proxy=true -XX:MaxDirectMemorySize=16g)
-        size_proxy
-      else
-        jvm+=(-XX:ZCollectionIntervalMinor=30 -XX:ZUncommitDelay=1)
-        size_heap "${@:2}"
-      fi
-      ;;
-    # All members share this heap. A small young generation keeps an idle cluster small.
-    demo) jvm+=(-Xss8m -XX:-DontCompileHugeMethods -XX:+UseSerialGC -Xms48m -Xmn16m) ;;
-    # Scheduled backups need the C2 compiler, because only its code uses the CPU's AES and SHA instructions.
-    sentinel) jvm+=(-XX:+UseSerialGC -Xms24m -Xmn4m -Xmx128m) ;;
-    deploy)
-      jvm+=(-XX:+UseSerialGC)
-      # Only the C2 compiler uses the CPU's SHA-256 instructions.
-      case ${1:-} in
-        # A restore keeps this many connections to S3 busy.
-        backup | restore) jvm+=(-Dhttp.maxConnections=32) ;;
-        *) jvm+=(-XX:TieredStopAtLevel=1) ;;
-      esac
-      # These hold whole values (512 MiB) and transactions (1 GiB), twice while their buffer grows.
-      case ${1:-} in
-        check-aof | check-rdb | backup | restore | lost-writes | import | cli) jvm+=(-Xmx3g -XX:MaxNewSize=64m) ;;
-        *) jvm+=(-Xmx512m) ;;
-      esac
-      ;;
+    server | node) size_heap "${@:2}" ;;
+    proxy) size_proxy ;;
+    deploy) tune_tool "${1:-}" ;;
   esac
   use_cache "$role"
   # The class path is separated by colons and has no escape for them.
