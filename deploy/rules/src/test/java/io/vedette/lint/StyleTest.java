@@ -23,7 +23,7 @@ class StyleTest {
   private static final Pattern CLOCK =
       Pattern.compile(
           "System\\.(currentTimeMillis|nanoTime)\\(|Instant\\.now\\(|new Random\\(|"
-              + "ThreadLocalRandom|Math\\.random\\(|new Thread\\(|Thread\\.of");
+              + "MonotonicClock|ThreadLocalRandom|Math\\.random\\(|new Thread\\(|Thread\\.of");
 
   private static final Pattern PROCESS_TEST =
       Pattern.compile(

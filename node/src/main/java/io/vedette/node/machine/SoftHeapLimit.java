@@ -5,6 +5,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
 import io.vedette.offheap.OffHeapUsageNotifier;
 import io.vedette.offheap.PageMemory;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryKind;
@@ -15,7 +16,6 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import javax.management.Notification;
@@ -216,7 +216,7 @@ public final class SoftHeapLimit implements ManagedHeap {
       spareBytes = HeapBudget.spareBytes(ResidentMemory.read(), pageBytes);
     }
     if (garbage.isDue(cpuShare, rateBytes, usedBytes(), dataBytes.get())
-        || estimate.isMeasurementDue(monotonicMs())) {
+        || estimate.isMeasurementDue(MonotonicClock.nowMs())) {
       collect();
     }
   }
@@ -234,10 +234,6 @@ public final class SoftHeapLimit implements ManagedHeap {
     isCollectionRequested = false;
     // Data deleted during the collection may still have counted as live.
     garbage.collected(usedBytes(), Math.max(data, dataBytes.get()));
-  }
-
-  private static long monotonicMs() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
   /** Whether the collector is ZGC. Any other would pause all clients. */
@@ -296,7 +292,7 @@ public final class SoftHeapLimit implements ManagedHeap {
         setFullGcMs(durationMs);
         // The young generation holds the garbage that was allocated while the collection ran.
         long liveBytes = pools.get(OLD_GENERATION).getUsed() + offHeapBytes;
-        estimate.onFullCollection(liveBytes, durationMs, monotonicMs());
+        estimate.onFullCollection(liveBytes, durationMs, MonotonicClock.nowMs());
       } else {
         estimate.onCollection(heapBytes + offHeapBytes);
       }

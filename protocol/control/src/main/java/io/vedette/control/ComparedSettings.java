@@ -3,6 +3,7 @@ package io.vedette.control;
 import io.vedette.control.wire.PeerQueries;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.config.ConfigSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -76,8 +76,7 @@ public final class ComparedSettings {
 
   /** Makes this process report the named directives. */
   public static void registerQuery(PeerQueries queries, ConfigSet config, List<String> names) {
-    ComparedSettings own =
-        new ComparedSettings(config, names, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    ComparedSettings own = new ComparedSettings(config, names, MonotonicClock::nowMs);
     queries.answer(SUBJECT, _ -> CompletableFuture.completedFuture(own.encode()));
   }
 

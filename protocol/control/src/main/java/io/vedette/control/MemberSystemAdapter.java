@@ -17,6 +17,7 @@ import com.typesafe.config.Config;
 import com.typesafe.sslconfig.ssl.SSLConfigSettings;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.MonotonicClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -65,8 +66,7 @@ final class MemberSystemAdapter {
     }
     ActorSystem<MembershipActor.Command> system =
         ActorSystem.create(MembershipActor.create(subscriber), ControlPlane.SYSTEM_NAME, setup);
-    wire.relayRemotingTo(
-        address, () -> pause.onConnectionLost(TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
+    wire.relayRemotingTo(address, () -> pause.onConnectionLost(MonotonicClock.nowMs()));
     return new MemberSystemAdapter(system);
   }
 

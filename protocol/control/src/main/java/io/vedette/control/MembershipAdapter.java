@@ -12,6 +12,7 @@ import io.vedette.control.message.Role;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.process.CpuTimes;
 import io.vedette.runtime.process.MemberContext;
 import java.io.IOException;
@@ -129,7 +130,7 @@ public final class MembershipAdapter {
     CoordinatedShutdown.get(process)
         .addTask(CoordinatedShutdown.PhaseClusterLeave(), "leave", membership::leave);
     if (membership.mayStart) {
-      membership.startWhenIdle(new DeferredStart(CpuTimes.machineIdleMs(), nowMs()));
+      membership.startWhenIdle(new DeferredStart(CpuTimes.machineIdleMs(), MonotonicClock.nowMs()));
     }
     return membership;
   }
@@ -182,7 +183,7 @@ public final class MembershipAdapter {
           if (isStarted) {
             return;
           }
-          switch (deferred.poll(CpuTimes.machineIdleMs(), nowMs())) {
+          switch (deferred.poll(CpuTimes.machineIdleMs(), MonotonicClock.nowMs())) {
             case WAIT -> {}
             case START -> start();
             case OVERDUE -> startIfPermitted();
@@ -211,7 +212,7 @@ public final class MembershipAdapter {
   }
 
   private String grant() {
-    return permits.tryAcquire(nowMs()) ? "" : PERMIT_DENIED;
+    return permits.tryAcquire(MonotonicClock.nowMs()) ? "" : PERMIT_DENIED;
   }
 
   private void start() {
@@ -239,7 +240,7 @@ public final class MembershipAdapter {
       }
       if (system.isEmpty() || !sentinels.equals(directory.voters())) {
         sentinels = directory.voters();
-        plan = new JoinPlan(wire.control(), sentinels, nowMs());
+        plan = new JoinPlan(wire.control(), sentinels, MonotonicClock.nowMs());
       }
       if (system.isEmpty()) {
         system =
@@ -247,11 +248,11 @@ public final class MembershipAdapter {
       }
       MemberSystemAdapter member = system.get();
       boolean isSettled = wasMember && !plan.isDenied() && member.isSettled(sentinels);
-      if (isSettled && nowMs() - queriedMs < SETTLED_QUERY_INTERVAL_MS) {
+      if (isSettled && MonotonicClock.nowMs() - queriedMs < SETTLED_QUERY_INTERVAL_MS) {
         schedule(CHECK_INTERVAL_MS, this::check);
         return;
       }
-      queriedMs = nowMs();
+      queriedMs = MonotonicClock.nowMs();
       querySentinels(wire.control() + " " + member.uid())
           .thenAcceptAsync(answers -> onAnswers(member, answers), thread)
           .exceptionallyAsync(this::onFailure, thread);
@@ -266,10 +267,6 @@ public final class MembershipAdapter {
       schedule(CHECK_INTERVAL_MS, this::check);
     }
     return null;
-  }
-
-  private static long nowMs() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
   private CompletableFuture<List<Answer>> querySentinels(String query) {
@@ -317,13 +314,14 @@ public final class MembershipAdapter {
           .forEach(member::downWhenUnreachable);
     }
     plan.setHasUnreachable(!member.unreachable().isEmpty());
-    switch (plan.next(isMember, answers, nowMs())) {
+    switch (plan.next(isMember, answers, MonotonicClock.nowMs())) {
       case Step.Wait() -> {}
       case Step.Join(Endpoint through) -> member.join(through);
       case Step.Rejoin() -> stopToRejoin();
     }
     schedule(
-        isMember || plan.isOverdue(nowMs()) ? CHECK_INTERVAL_MS : JOIN_INTERVAL_MS, this::check);
+        isMember || plan.isOverdue(MonotonicClock.nowMs()) ? CHECK_INTERVAL_MS : JOIN_INTERVAL_MS,
+        this::check);
   }
 
   private void stopToRejoin() {

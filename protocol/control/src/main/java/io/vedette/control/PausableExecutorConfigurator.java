@@ -6,6 +6,7 @@ import akka.dispatch.ExecutorServiceConfigurator;
 import akka.dispatch.ExecutorServiceFactory;
 import akka.dispatch.ForkJoinExecutorConfigurator;
 import com.typesafe.config.Config;
+import io.vedette.runtime.MonotonicClock;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +52,7 @@ public final class PausableExecutorConfigurator extends ExecutorServiceConfigura
 
     @Override
     public void execute(Runnable task) {
-      long delayMs = pause.remainingMs(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+      long delayMs = pause.remainingMs(MonotonicClock.nowMs());
       if (delayMs == 0) {
         pool.execute(task);
       } else {

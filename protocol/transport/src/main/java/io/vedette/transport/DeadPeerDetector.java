@@ -7,6 +7,7 @@ import io.netty.channel.epoll.EpollTcpInfo;
 import io.netty.channel.uring.IoUringSocketChannel;
 import io.netty.channel.uring.IoUringTcpInfo;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.process.PeriodicTask;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
@@ -22,7 +23,7 @@ final class DeadPeerDetector implements Runnable {
   private static final int CUT_MS = 2_000;
 
   private final Channel channel;
-  private final TcpAckTimeout ackTimeout = new TcpAckTimeout(nowMs());
+  private final TcpAckTimeout ackTimeout = new TcpAckTimeout(MonotonicClock.nowMs());
   private final EpollTcpInfo epoll = new EpollTcpInfo();
   private final IoUringTcpInfo uring = new IoUringTcpInfo();
 
@@ -45,10 +46,6 @@ final class DeadPeerDetector implements Runnable {
     }
   }
 
-  private static long nowMs() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-  }
-
   @Override
   public void run() {
     if (channel.isActive() && silentMs() >= CUT_MS) {
@@ -66,9 +63,9 @@ final class DeadPeerDetector implements Runnable {
   private long silentMs() {
     if (channel instanceof IoUringSocketChannel socket) {
       socket.tcpInfo(uring);
-      return ackTimeout.check(uring.unacked(), uring.lastAckRecv(), nowMs());
+      return ackTimeout.check(uring.unacked(), uring.lastAckRecv(), MonotonicClock.nowMs());
     }
     ((EpollSocketChannel) channel).tcpInfo(epoll);
-    return ackTimeout.check(epoll.unacked(), epoll.lastAckRecv(), nowMs());
+    return ackTimeout.check(epoll.unacked(), epoll.lastAckRecv(), MonotonicClock.nowMs());
   }
 }

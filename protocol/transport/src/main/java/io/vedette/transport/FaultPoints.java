@@ -2,6 +2,7 @@ package io.vedette.transport;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.process.EmbeddedContext;
 import io.vedette.runtime.process.MemberContext;
 
@@ -31,7 +32,7 @@ public final class FaultPoints {
       new Clocks() {
         @Override
         public long monotonicMs() {
-          return System.nanoTime() / 1_000_000;
+          return MonotonicClock.nowMs();
         }
 
         @Override

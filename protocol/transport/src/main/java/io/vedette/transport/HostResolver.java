@@ -5,6 +5,7 @@ import io.netty.resolver.AddressResolver;
 import io.netty.resolver.AddressResolverGroup;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Promise;
+import io.vedette.runtime.MonotonicClock;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -71,10 +72,6 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
                 .unstarted(task));
   }
 
-  private static long nowMs() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-  }
-
   @Override
   protected AddressResolver<InetSocketAddress> newResolver(EventExecutor loop) {
     return new AbstractAddressResolver<>(loop, InetSocketAddress.class) {
@@ -133,19 +130,19 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
 
     /** Starts a lookup if one is due, and returns the future of the latest lookup. */
     synchronized CompletableFuture<Void> ask() {
-      if (known.tryBeginLookup(nowMs())) {
+      if (known.tryBeginLookup(MonotonicClock.nowMs())) {
         try {
           answer = CompletableFuture.runAsync(this::lookUp, threads);
         } catch (OutOfMemoryError _) {
           // No thread is available for the lookup.
-          known.onMissing(nowMs());
+          known.onMissing(MonotonicClock.nowMs());
         }
       }
       return answer;
     }
 
     synchronized long timeoutMs() {
-      return known.timeoutMs(nowMs());
+      return known.timeoutMs(MonotonicClock.nowMs());
     }
 
     private void lookUp() {
@@ -161,7 +158,8 @@ final class HostResolver extends AddressResolverGroup<InetSocketAddress> {
 
     private synchronized void onAnswer(Optional<InetAddress> address) {
       address.ifPresentOrElse(
-          found -> known.onFound(found, nowMs()), () -> known.onMissing(nowMs()));
+          found -> known.onFound(found, MonotonicClock.nowMs()),
+          () -> known.onMissing(MonotonicClock.nowMs()));
       if (address.isEmpty() && !isMissingLogged) {
         LOG.warn(
             "Cannot resolve host name {}{}",

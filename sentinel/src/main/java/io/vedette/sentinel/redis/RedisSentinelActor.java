@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.config.ByteStrings;
 import io.vedette.runtime.logging.LogLevel;
 import io.vedette.runtime.logging.LogThreshold;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,17 +85,13 @@ final class RedisSentinelActor {
     this.outside = outside;
   }
 
-  static long nowMs() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-  }
-
   Behavior<Command> behavior() {
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(new Tick(), TICK);
           return Behaviors.receiveMessage(
               message -> {
-                onMessage(message, nowMs());
+                onMessage(message, MonotonicClock.nowMs());
                 performEffects();
                 return Behaviors.same();
               });
@@ -218,7 +214,7 @@ final class RedisSentinelActor {
         Runtime.getRuntime().halt(CRASH_STATUS);
       }
       case RedisSentinelEffect.Run(String program, List<String> arguments) ->
-          scripts.add(program, arguments, nowMs());
+          scripts.add(program, arguments, MonotonicClock.nowMs());
       case RedisSentinelEffect.Save _ -> save();
     }
   }

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.japi.function.Function;
 import io.netty.channel.EventLoop;
 import io.netty.util.NetUtil;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.sentinel.api.ApiIdentity;
 import io.vedette.sentinel.api.RedisSentinelBackend;
 import io.vedette.sentinel.api.SentinelPort;
@@ -49,12 +50,7 @@ final class RedisSentinelAdapter implements RedisSentinelBackend {
     clientName = "sentinel-" + identity.id().substring(0, 8);
     port =
         new SentinelPort(
-            loop,
-            Transport.NIO,
-            identity,
-            this,
-            RedisSentinelActor::nowMs,
-            System::currentTimeMillis);
+            loop, Transport.NIO, identity, this, MonotonicClock::nowMs, System::currentTimeMillis);
   }
 
   /** Connects this adapter to the running actor. */

@@ -9,6 +9,7 @@ import io.vedette.auth.login.LoginDirectives;
 import io.vedette.control.BootstrapAdapter;
 import io.vedette.control.ControlPlane;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigLine;
@@ -169,7 +170,7 @@ public final class RedisSentinelMain {
             settings.get(ServiceDirectives.LOGLEVEL),
             path -> NotificationScripts.canRun(settings.dir().toFile(), path));
     RedisSentinelCore sentinelCore =
-        new RedisSentinelCore(self, RandomGenerator.getDefault(), RedisSentinelActor.nowMs());
+        new RedisSentinelCore(self, RandomGenerator.getDefault(), MonotonicClock.nowMs());
     List<ConfigException> refused = new ArrayList<>();
     sentinelCore.load(
         settings.state.stream().map(ConfigLine::arguments).toList(),

@@ -17,6 +17,7 @@ import io.vedette.control.message.MessageCodec;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.WireReader;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -151,7 +152,7 @@ final class ControlPort {
    * because a host that fails does not close its connections.
    */
   List<Endpoint> recentCallers() {
-    long sinceMs = PeerConnection.nowMs() - RECENT_MS;
+    long sinceMs = MonotonicClock.nowMs() - RECENT_MS;
     return callers.keySet().stream().filter(peer -> lastReceivedMs(peer) > sinceMs).toList();
   }
 
@@ -280,7 +281,7 @@ final class ControlPort {
     if (channel.remoteAddress() instanceof InetSocketAddress from) {
       identity
           .database()
-          .onCallerRefused(from.getAddress().getHostAddress(), reason, PeerConnection.nowMs());
+          .onCallerRefused(from.getAddress().getHostAddress(), reason, MonotonicClock.nowMs());
     }
     unauthenticated.refuse(channel, reason);
   }
@@ -336,7 +337,7 @@ final class ControlPort {
       // INQUIRY and TAKEOVER frames come from a process that does not listen on its control port
       // yet.
       if (kind != ControlFrames.INQUIRY && kind != ControlFrames.TAKEOVER) {
-        lastReceivedMs = PeerConnection.nowMs();
+        lastReceivedMs = MonotonicClock.nowMs();
       }
       switch (kind) {
         case ControlFrames.MESSAGE -> {
@@ -404,7 +405,7 @@ final class ControlPort {
     private boolean tryAdmit() {
       return identity
           .database()
-          .tryAdmit(peer.control(), peer.databaseId(), PeerConnection.nowMs());
+          .tryAdmit(peer.control(), peer.databaseId(), MonotonicClock.nowMs());
     }
 
     /**

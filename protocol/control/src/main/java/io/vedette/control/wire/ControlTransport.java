@@ -8,6 +8,7 @@ import io.vedette.control.message.Role;
 import io.vedette.control.message.WireReader;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.process.PeriodicTask;
 import io.vedette.transport.BindAddress;
 import io.vedette.transport.Transport;
@@ -221,7 +222,7 @@ public final class ControlTransport implements AutoCloseable {
 
   /** Returns a problem for each peer that recently had another secret or database. */
   public List<Problem> foreignPeerProblems() {
-    return self.database().problems(PeerConnection.nowMs());
+    return self.database().problems(MonotonicClock.nowMs());
   }
 
   /** Returns the control address of this process. */
@@ -404,7 +405,7 @@ public final class ControlTransport implements AutoCloseable {
   }
 
   private void tick() {
-    long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    long nowMs = MonotonicClock.nowMs();
     boolean isStarting = !users.hasCompared();
     if (takeover.isInPlace() && reachability.isPresent()) {
       reachability.get().tick();

@@ -12,6 +12,7 @@ import io.vedette.control.message.Role;
 import io.vedette.control.message.WireReader;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -53,7 +54,7 @@ final class PeerConnection {
   private final Runnable onOpen;
   private final LongSupplier lastReceivedMs;
   private final ControlDialer dialer;
-  private final PeerState state = new PeerState(nowMs());
+  private final PeerState state = new PeerState(MonotonicClock.nowMs());
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
   /** The channel; null unless the connection is open. */
@@ -87,13 +88,9 @@ final class PeerConnection {
     this.dialer = new ControlDialer(connector, self, peerAuth, new Events());
   }
 
-  static long nowMs() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-  }
-
   /** Sends a message, or queues it until the connection opens. */
   void send(Role to, ControlMessage message) {
-    long nowMs = nowMs();
+    long nowMs = MonotonicClock.nowMs();
     state.onSend(nowMs);
     if (isOpen()) {
       write(to, message);
@@ -109,7 +106,7 @@ final class PeerConnection {
     boolean wasOpen = isOpen();
     send(frame);
     if (!wasOpen) {
-      enqueue(new Waiting(() -> write(frame), nowMs() + STALE_MS));
+      enqueue(new Waiting(() -> write(frame), MonotonicClock.nowMs() + STALE_MS));
     }
   }
 
@@ -123,7 +120,7 @@ final class PeerConnection {
 
   /** Sends a frame if the connection is open. Otherwise drops it and connects on the next tick. */
   void send(byte[] frame) {
-    state.onSend(nowMs());
+    state.onSend(MonotonicClock.nowMs());
     if (isOpen()) {
       write(frame);
     }
@@ -144,7 +141,7 @@ final class PeerConnection {
    * same time. The first report is sent at once, because it may be the only one.
    */
   private void writeSoon(byte[] frame) {
-    long nowMs = nowMs();
+    long nowMs = MonotonicClock.nowMs();
     boolean isFirst = nowMs - gatheredMs > GATHER_MS;
     gatheredMs = nowMs;
     if (isFirst) {
@@ -183,7 +180,7 @@ final class PeerConnection {
 
   /** Must be called at least every {@link PeerState#SETTLED_TICK_MS}. */
   void tick() {
-    long nowMs = nowMs();
+    long nowMs = MonotonicClock.nowMs();
     state.onReceived(lastReceivedMs.getAsLong());
     switch (state.tick(nowMs)) {
       case NONE -> {}
@@ -211,7 +208,7 @@ final class PeerConnection {
   }
 
   private void writeWaiting() {
-    long nowMs = nowMs();
+    long nowMs = MonotonicClock.nowMs();
     for (Waiting next = waiting.poll(); next != null && isOpen(); next = waiting.poll()) {
       if (nowMs < next.staleAtMs()) {
         next.write().run();
@@ -232,7 +229,7 @@ final class PeerConnection {
       // The peer's host restarted before the kernel noticed that the connection was dead.
       close();
     }
-    state.onPeerGreeting(nowMs());
+    state.onPeerGreeting(MonotonicClock.nowMs());
   }
 
   /** Reports that the peer has received nothing from this process recently. */
@@ -242,7 +239,7 @@ final class PeerConnection {
 
   /** Returns for how long the peer has not responded; 0 if it responds. */
   long silentMs() {
-    return state.silentMs(nowMs());
+    return state.silentMs(MonotonicClock.nowMs());
   }
 
   boolean isOpen() {
@@ -251,24 +248,24 @@ final class PeerConnection {
 
   /** Returns whether the connection is no longer needed. */
   boolean isForgotten() {
-    return state.isIdle(nowMs());
+    return state.isIdle(MonotonicClock.nowMs());
   }
 
   void close() {
     channel = null;
     dialer.close();
-    state.onClosed(false, nowMs());
+    state.onClosed(false, MonotonicClock.nowMs());
   }
 
   private final class Events implements ControlDialer.Listener {
     @Override
     public void onConnected() {
-      state.onConnected(nowMs());
+      state.onConnected(MonotonicClock.nowMs());
     }
 
     @Override
     public void onOpen(Channel opened, ControlFrames.Greeting greeting) {
-      if (!self.database().tryAdmit(peer, greeting.databaseId(), nowMs())) {
+      if (!self.database().tryAdmit(peer, greeting.databaseId(), MonotonicClock.nowMs())) {
         dialer.close();
         onClosed(new IOException("the peer belongs to another database"));
         return;
@@ -283,7 +280,7 @@ final class PeerConnection {
       downLists = new DownListDeduplication();
       incarnation = greeting.incarnation();
       isFailureLogged = false;
-      state.onOpen(nowMs());
+      state.onOpen(MonotonicClock.nowMs());
       // The first frame makes the peer close this process's previous connection.
       FrameHandler.write(opened, ControlFrames.ping());
       announceDatabase();
@@ -301,14 +298,14 @@ final class PeerConnection {
     @Override
     public void onClosed(IOException cause) {
       if (cause instanceof ControlDialer.RefusedException refused && refused.isStated) {
-        self.database().onRefusedBy(peer, cause.getMessage(), nowMs());
+        self.database().onRefusedBy(peer, cause.getMessage(), MonotonicClock.nowMs());
       }
       if (state.phase() == PeerState.Phase.HANDSHAKING && !isFailureLogged) {
         isFailureLogged = true;
         LOG.warn("Control handshake with {} failed: {}", peer, cause.getMessage());
       }
       channel = null;
-      state.onClosed(true, nowMs());
+      state.onClosed(true, MonotonicClock.nowMs());
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.vedette.control.wire;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.MonotonicClock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,13 +22,9 @@ final class ReachabilityPoller {
   private volatile List<String> problems;
 
   ReachabilityPoller(Endpoint self, Supplier<List<Endpoint>> sentinels, PeerQueries queries) {
-    this.check = new ReachabilityCheck(self, sentinels, nowMs());
+    this.check = new ReachabilityCheck(self, sentinels, MonotonicClock.nowMs());
     this.queries = queries;
-    this.problems = check.problems(nowMs());
-  }
-
-  private static long nowMs() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    this.problems = check.problems(MonotonicClock.nowMs());
   }
 
   /** Returns why the process is not ready; stays empty once the check has passed. */
@@ -39,7 +36,7 @@ final class ReachabilityPoller {
     if (problems.isEmpty()) {
       return;
     }
-    long nowMs = nowMs();
+    long nowMs = MonotonicClock.nowMs();
     problems = check.problems(nowMs);
     if (problems.isEmpty()) {
       logUnconfirmed(check.unconfirmedPeers(nowMs));
@@ -51,7 +48,7 @@ final class ReachabilityPoller {
   }
 
   private void onReply(Endpoint peer, Optional<String> reply) {
-    check.onReply(peer, reply, nowMs());
+    check.onReply(peer, reply, MonotonicClock.nowMs());
   }
 
   private static void logUnconfirmed(Set<Endpoint> peers) {

@@ -1,6 +1,7 @@
 package io.vedette.control.wire;
 
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.process.MemberContext;
@@ -89,7 +90,7 @@ public final class ShutdownGate {
                                 ? queries.queryLocally(subject, self.toString())
                                 : queries.ask(sentinel, subject, self.toString()))
                     .toList(),
-            () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+            MonotonicClock::nowMs,
             ms -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ms)));
     return () -> {
       gate.await(TimeUnit.SECONDS.toMillis(config.get(MAJORITY_TIMEOUT)));

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.netty.channel.EventLoop;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.transport.Transport;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -179,7 +180,7 @@ class PeerConnectionTest {
       await()
           .untilAsserted(
               () -> {
-                assertThat(SELF.database().problems(PeerConnection.nowMs()))
+                assertThat(SELF.database().problems(MonotonicClock.nowMs()))
                     .anyMatch(it -> it.subject().equals(peer.toString()));
                 assertThat(called.foreignPeerProblems())
                     .singleElement()

@@ -1,9 +1,9 @@
 package io.vedette.runtime.process;
 
+import io.vedette.runtime.MonotonicClock;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
@@ -51,7 +51,7 @@ public final class LogRateLimiter {
 
   /** Returns the text to log, or empty if there were too many lines of this kind. */
   public Optional<String> filter(String kind, String line) {
-    return filter(kind, line, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    return filter(kind, line, MonotonicClock.nowMs());
   }
 
   /** Like {@link #filter(String, String)}, with the caller's monotonic clock. */

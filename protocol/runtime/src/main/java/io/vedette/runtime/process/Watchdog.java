@@ -1,5 +1,6 @@
 package io.vedette.runtime.process;
 
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.process.StallDetector.Verdict;
 import java.lang.management.ManagementFactory;
@@ -142,13 +143,9 @@ public final class Watchdog {
     MemberContext.current().halt(1);
   }
 
-  private static long nowMs() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-  }
-
   private final class Watched {
     private final Executor executor;
-    private final StallDetector watch = new StallDetector(nowMs());
+    private final StallDetector watch = new StallDetector(MonotonicClock.nowMs());
     private Verdict lastVerdict = Verdict.WELL;
 
     /** The thread's CPU time at the last sample that found it unresponsive. */
@@ -167,7 +164,7 @@ public final class Watchdog {
     void check() {
       boolean turned = hasRunProbe;
       Verdict before = lastVerdict;
-      lastVerdict = watch.check(nowMs(), turned, turned || isActive());
+      lastVerdict = watch.check(MonotonicClock.nowMs(), turned, turned || sampleActivity());
       if (turned) {
         submitProbe();
       }
@@ -195,7 +192,7 @@ public final class Watchdog {
       hasRunProbe = true;
     }
 
-    private boolean isActive() {
+    private boolean sampleActivity() {
       Thread last = thread;
       if (last == null) {
         return true;

@@ -9,6 +9,7 @@ import io.vedette.backup.cut.Cut;
 import io.vedette.backup.cut.CutClient;
 import io.vedette.backup.cut.SourceCluster;
 import io.vedette.backup.storage.BackupStorage;
+import io.vedette.runtime.MonotonicClock;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -72,7 +73,7 @@ public final class BackupJob {
             new DatabaseActions(),
             storage,
             System::currentTimeMillis,
-            () -> System.nanoTime() / 1_000_000,
+            MonotonicClock::nowMs,
             log,
             warn);
     this.settings = settings;

@@ -1,5 +1,6 @@
 package io.vedette.backup.storage;
 
+import io.vedette.runtime.MonotonicClock;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -71,7 +72,7 @@ final class S3Transport implements SdkHttpClient {
   @Override
   public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
     AtomicLong sentBytes = new AtomicLong();
-    AtomicLong progressMs = new AtomicLong(nowMs());
+    AtomicLong progressMs = new AtomicLong(MonotonicClock.nowMs());
     LongConsumer progress = PROGRESS.orElse(_ -> {});
     HttpExecuteRequest.Builder counted =
         HttpExecuteRequest.builder().request(request.httpRequest());
@@ -85,7 +86,7 @@ final class S3Transport implements SdkHttpClient {
                           @Override
                           public int read(byte[] bytes, int offset, int length) throws IOException {
                             int count = in.read(bytes, offset, length);
-                            progressMs.set(nowMs());
+                            progressMs.set(MonotonicClock.nowMs());
                             progress.accept(sentBytes.addAndGet(Math.max(count, 0)));
                             return count;
                           }
@@ -113,17 +114,14 @@ final class S3Transport implements SdkHttpClient {
     return request.method() != SdkHttpMethod.POST && bytes <= MAX_SMALL_BODY_BYTES;
   }
 
-  private static long nowMs() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-  }
-
   private HttpExecuteResponse runSmall(
       FutureTask<HttpExecuteResponse> exchange, AtomicLong progressMs) throws IOException {
-    long startMs = nowMs();
+    long startMs = MonotonicClock.nowMs();
     long timeoutMs =
         IS_FIRST_ATTEMPT.orElse(false) ? timeouts.firstAttemptMs(latencyMs.get()) : timeouts.maxMs;
     HttpExecuteResponse response = run(exchange, progressMs, timeoutMs);
-    latencyMs.accumulateAndGet(nowMs() - startMs, (old, last) -> Math.max(old * 15 / 16, last));
+    latencyMs.accumulateAndGet(
+        MonotonicClock.nowMs() - startMs, (old, last) -> Math.max(old * 15 / 16, last));
     return response;
   }
 
@@ -135,7 +133,7 @@ final class S3Transport implements SdkHttpClient {
       while (true) {
         long beforeMs = progressMs.get();
         try {
-          return exchange.get(beforeMs + timeoutMs - nowMs(), TimeUnit.MILLISECONDS);
+          return exchange.get(beforeMs + timeoutMs - MonotonicClock.nowMs(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
           if (progressMs.get() == beforeMs) {
             throw new SocketTimeoutException("no progress for " + timeoutMs + " ms");
