@@ -38,7 +38,7 @@ final class IdleGcPolicy {
    * @param dataBytes the size of the live data
    * @return true if the caller must collect and then call {@link #collected}
    */
-  boolean isDue(double cpuShare, long rateBytes, long usedBytes, long dataBytes) {
+  boolean checkDue(double cpuShare, long rateBytes, long usedBytes, long dataBytes) {
     boolean hasDatasetHalved = formerDataBytes - 2 * dataBytes > MIN_BYTES;
     checksUntilNextGc = hasDatasetHalved ? 0 : Math.max(0, checksUntilNextGc - 1);
     keptBytes = Math.min(keptBytes, usedBytes - dataBytes);

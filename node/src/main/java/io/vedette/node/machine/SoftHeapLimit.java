@@ -215,7 +215,7 @@ public final class SoftHeapLimit implements ManagedHeap {
     if (MemoryBudgets.LIMIT_BYTES == 0 && sizeBytes >= budget.heapBytes() / 2) {
       spareBytes = HeapBudget.spareBytes(ResidentMemory.read(), pageBytes);
     }
-    if (garbage.isDue(cpuShare, rateBytes, usedBytes(), dataBytes.get())
+    if (garbage.checkDue(cpuShare, rateBytes, usedBytes(), dataBytes.get())
         || estimate.isMeasurementDue(MonotonicClock.nowMs())) {
       collect();
     }

@@ -12,7 +12,7 @@ class IdleGcPolicyTest {
   @Test
   void collectsGarbageOnceALoadPeakEnds() {
     for (int looks = 0; looks < 100; looks++) {
-      assertThat(garbage.isDue(0, 50 * MB, 1000 * MB, 0)).isFalse();
+      assertThat(garbage.checkDue(0, 50 * MB, 1000 * MB, 0)).isFalse();
     }
     assertThat(looksUntilDue(1000, 10)).isOne();
     garbage.collected(60 * MB, 10 * MB);
@@ -22,10 +22,10 @@ class IdleGcPolicyTest {
   @Test
   void aBusyProcessCollectsOnlyIfMostOfTheHeapIsGarbage() {
     for (int looks = 0; looks < 100; looks++) {
-      assertThat(garbage.isDue(0.3, 0, 1600 * MB, 1200 * MB)).isFalse();
+      assertThat(garbage.checkDue(0.3, 0, 1600 * MB, 1200 * MB)).isFalse();
     }
-    assertThat(garbage.isDue(0.02, 0, 1600 * MB, 1200 * MB)).isTrue();
-    assertThat(garbage.isDue(0.3, 0, 1600 * MB, 100 * MB)).isTrue();
+    assertThat(garbage.checkDue(0.02, 0, 1600 * MB, 1200 * MB)).isTrue();
+    assertThat(garbage.checkDue(0.3, 0, 1600 * MB, 100 * MB)).isTrue();
   }
 
   @Test
@@ -58,7 +58,7 @@ class IdleGcPolicyTest {
 
   private int looksUntilDue(int usedMb, int dataMb) {
     int looks = 1;
-    while (looks < NEVER && !garbage.isDue(0, 0, usedMb * MB, dataMb * MB)) {
+    while (looks < NEVER && !garbage.checkDue(0, 0, usedMb * MB, dataMb * MB)) {
       looks++;
     }
     return looks;

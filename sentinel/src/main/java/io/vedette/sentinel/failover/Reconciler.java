@@ -199,7 +199,7 @@ public final class Reconciler {
   public LeaderPlan assess(long nowMs) {
     Topology committed = ledger.committed();
     boolean isSettlementDue = checkSettlementDue(nowMs);
-    boolean adoption = isUnfinished(nowMs) || isSettlementDue || topologyRecovery.isUnfinished();
+    boolean adoption = checkUnfinished(nowMs) || isSettlementDue || topologyRecovery.isUnfinished();
     handovers
         .values()
         .removeIf(request -> monitor.journalLatency().requestClockMs(nowMs) >= request.untilMs());
@@ -236,7 +236,7 @@ public final class Reconciler {
           || handovers.containsKey(shard.name())
           || placementSuccessor(shard).isPresent()) {
         planned.add(shard);
-      } else if (isStuckFenced(shard, nowMs)) {
+      } else if (checkStuckFenced(shard, nowMs)) {
         reappointments.add(shard);
       }
     }
@@ -247,7 +247,7 @@ public final class Reconciler {
         reappointments,
         false,
         adoption,
-        reshardRequests.isDue(committed, nowMs),
+        reshardRequests.checkDue(committed, nowMs),
         reshardRequests.ready(committed, nowMs),
         updates,
         monitor.electorate().forced().or(() -> nextGroup),
@@ -348,7 +348,7 @@ public final class Reconciler {
     return seen;
   }
 
-  private boolean isUnfinished(long nowMs) {
+  private boolean checkUnfinished(long nowMs) {
     if (!ledger.accepted().version().isNewerThan(ledger.committed().version())) {
       uncommittedSinceMs = -1;
       return false;
@@ -373,7 +373,7 @@ public final class Reconciler {
         && monitor.members().availableNodes(nowMs).size() >= config.nodes();
   }
 
-  private boolean isStuckFenced(Shard shard, long nowMs) {
+  private boolean checkStuckFenced(Shard shard, long nowMs) {
     boolean fenced = false;
     boolean masterUp = false;
     for (CopyLocation copy : shard.copies()) {

@@ -123,7 +123,7 @@ public final class ReshardRequests {
     };
   }
 
-  boolean isDue(Topology committed, long nowMs) {
+  boolean checkDue(Topology committed, long nowMs) {
     placementChanges.expire(committed, nowMs);
     Topology next = next(committed, 0, nowMs);
     boolean isDue = next != committed && !next.equals(committed);

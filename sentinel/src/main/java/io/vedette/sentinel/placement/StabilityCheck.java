@@ -30,7 +30,7 @@ final class StabilityCheck {
   private final HealthMonitor monitor;
 
   /** Each master's replication offset at the previous check. */
-  private Map<String, Long> offsets = Map.of();
+  private final Map<String, Long> offsets = new HashMap<>();
 
   StabilityCheck(SentinelConfig config, HealthMonitor monitor) {
     this.config = config;
@@ -49,24 +49,22 @@ final class StabilityCheck {
   boolean check(Topology topology, long nowMs) {
     boolean haveReported =
         monitor.peers().stream().allMatch((PeerObservation peer) -> peer.isFresh(nowMs));
-    return areCopiesInSync(topology) && haveReported && !monitor.journalLatency().isSlow(nowMs);
+    boolean isInSync =
+        !topology.isNone() && topology.shards().stream().allMatch(this::areCopiesInSync);
+    offsets.clear();
+    for (Shard shard : topology.shards()) {
+      report(shard, shard.masterCopy())
+          .ifPresent(master -> offsets.put(shard.name(), master.progress().appliedOffset()));
+    }
+    return isInSync && haveReported && !monitor.journalLatency().isSlow(nowMs);
   }
 
-  private boolean areCopiesInSync(Topology topology) {
-    Map<String, Long> before = offsets;
-    offsets = new HashMap<>();
-    boolean inSync = !topology.isNone();
-    for (Shard shard : topology.shards()) {
-      Optional<HealthReport> master = report(shard, shard.masterCopy());
-      master.ifPresent(told -> offsets.put(shard.name(), told.progress().appliedOffset()));
-      inSync &=
-          master.filter(HealthReport::leaseHeld).isPresent()
-              && shard.isSettled()
-              && before.containsKey(shard.name())
-              && shard.replicas().stream()
-                  .allMatch(copy -> follows(shard, copy, before.get(shard.name())));
-    }
-    return inSync;
+  private boolean areCopiesInSync(Shard shard) {
+    Long offset = offsets.get(shard.name());
+    return report(shard, shard.masterCopy()).filter(HealthReport::leaseHeld).isPresent()
+        && shard.isSettled()
+        && offset != null
+        && shard.replicas().stream().allMatch(copy -> follows(shard, copy, offset));
   }
 
   private boolean follows(Shard shard, CopyLocation replica, long offset) {

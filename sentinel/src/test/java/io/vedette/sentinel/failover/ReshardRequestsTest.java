@@ -35,7 +35,7 @@ class ReshardRequestsTest {
   void aSentinelThatMissedTheEndOfAReshardDoesNotCancelTheNextOne() {
     requests.requestCancel(copying(FIRST), List.of(FIRST), 0);
 
-    assertThat(requests.isDue(copying(SECOND), 1)).isFalse();
+    assertThat(requests.checkDue(copying(SECOND), 1)).isFalse();
     assertThat(requests.pendingCancel()).isEmpty();
   }
 

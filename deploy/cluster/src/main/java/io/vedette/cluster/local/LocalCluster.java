@@ -446,7 +446,7 @@ public final class LocalCluster {
    */
   public void awaitDown(Consumer<String> progress) {
     Runnable reportWaiting = () -> progress.accept("waiting for an earlier 'down' to finish");
-    if (Files.isDirectory(dir) && alone(() -> ShutdownMarker.isAbandoned(dir, reportWaiting))) {
+    if (Files.isDirectory(dir) && alone(() -> ShutdownMarker.checkAbandoned(dir, reportWaiting))) {
       down(progress);
     }
     List<Running> processes = running().map(ClusterStateFile::processes).orElse(List.of());

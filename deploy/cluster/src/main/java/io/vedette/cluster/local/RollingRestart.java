@@ -84,7 +84,7 @@ final class RollingRestart {
   private void restart(ClusterMember member) {
     long startNs = System.nanoTime();
     List<String> masters = member.role() == ProcessRole.NODE ? handOver(member.name()) : List.of();
-    if (member.role() != ProcessRole.PROXY || !isReplaced(member)) {
+    if (member.role() != ProcessRole.PROXY || !tryReplace(member)) {
       ClusterShutdown.saving(cluster.dir(), progress)
           .stop(ClusterProcesses.named(cluster.dir(), member.name()));
       state = cluster.restart(state, member);
@@ -104,7 +104,7 @@ final class RollingRestart {
    *
    * @return false if the takeover failed and the old proxy keeps running
    */
-  private boolean isReplaced(ClusterMember proxy) {
+  private boolean tryReplace(ClusterMember proxy) {
     ProcessId old = state.idOf(proxy);
     ClusterStateFile both = cluster.start(state, proxy, TAKE_OVER);
     ProcessId young = both.idOf(proxy);

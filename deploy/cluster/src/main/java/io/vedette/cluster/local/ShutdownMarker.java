@@ -39,7 +39,7 @@ final class ShutdownMarker implements AutoCloseable {
    * @param beforeWaiting runs if the marker file exists
    * @return whether the shutdown was left unfinished
    */
-  static boolean isAbandoned(Path dir, Runnable beforeWaiting) throws IOException {
+  static boolean checkAbandoned(Path dir, Runnable beforeWaiting) throws IOException {
     Path file = dir.resolve(FILE);
     try (FileChannel mark = FileChannel.open(file, StandardOpenOption.WRITE)) {
       beforeWaiting.run();

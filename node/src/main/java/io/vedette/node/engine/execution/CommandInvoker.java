@@ -183,7 +183,7 @@ public final class CommandInvoker {
       stats.recordCall(spec);
       observer.recordSizes(
           spec, session, batch, command, nowMs, x.reply().totalBytes() - repliedBytes);
-      if (observer.isNextSampled()) {
+      if (observer.countDownToSample()) {
         observer.recordSample(spec, batch, command);
       }
     }

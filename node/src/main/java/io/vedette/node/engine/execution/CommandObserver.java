@@ -32,7 +32,7 @@ public interface CommandObserver {
   /**
    * Returns whether to pass the next command to {@link #recordSample}. Call it once per command.
    */
-  boolean isNextSampled();
+  boolean countDownToSample();
 
   /** Records a sampled command, which represents many others. */
   void recordSample(CommandSpec spec, CommandBatch batch, int command);

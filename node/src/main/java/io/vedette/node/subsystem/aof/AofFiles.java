@@ -208,7 +208,7 @@ final class AofFiles {
     }
     // A rewrite that failed after its manifest was renamed has listed the open file as closed.
     inventory.requireUnchanged(closedFiles.stream().filter(file -> !isOpen(file)).toList());
-    if (open != null && !isOpenFileIntact()) {
+    if (open != null && !checkOpenFile()) {
       throw new FilesChangedException(open.path());
     }
     lock.get().acquire();
@@ -218,12 +218,12 @@ final class AofFiles {
     return open != null && open.path().equals(directory.resolve(file.name()));
   }
 
-  private boolean isOpenFileIntact() {
-    return isOpenFileLinked() && !open.isOverwritten();
+  private boolean checkOpenFile() {
+    return isOpenFileLinked() && !open.checkOverwritten();
   }
 
   private void recordOpenFile() throws IOException {
-    if (open != null && isOpenFileIntact()) {
+    if (open != null && checkOpenFile()) {
       inventory.add(List.of(open.path().getFileName().toString()));
     }
   }

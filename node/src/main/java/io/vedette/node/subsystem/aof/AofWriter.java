@@ -88,7 +88,7 @@ final class AofWriter {
 
   /** Returns a reached rotation point that the caller must handle, or null. */
   AofRotationPoint takeRotationPoint() {
-    if (!isAtEndOfFile()) {
+    if (!checkEndOfFile()) {
       return null;
     }
     AofRotationPoint cut = cursor.reachedCut();
@@ -101,7 +101,7 @@ final class AofWriter {
     newHistory = null;
   }
 
-  private boolean isAtEndOfFile() {
+  private boolean checkEndOfFile() {
     while (cursor.reachedCut() instanceof AofRotationPoint.NewHistory changed) {
       newHistory = changed.history();
       cursor.removeCut();
@@ -129,7 +129,7 @@ final class AofWriter {
       }
       return failed;
     }
-    if (isAtEndOfFile()) {
+    if (checkEndOfFile()) {
       return null;
     }
     FsyncScheduler.Step step = fsyncScheduler.next(settings.policy, timed, nowNs);
@@ -161,7 +161,7 @@ final class AofWriter {
     if (failed != null) {
       return errorState.retryAtNs();
     }
-    return isAtEndOfFile()
+    return checkEndOfFile()
         ? FsyncScheduler.NEVER
         : fsyncScheduler.nextTimeNs(settings.policy, timed);
   }

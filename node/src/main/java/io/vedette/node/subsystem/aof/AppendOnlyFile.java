@@ -255,12 +255,12 @@ public final class AppendOnlyFile implements Durability {
       return;
     }
     AofTask.Fsync fsync = task instanceof AofTask.Write write ? write.fsync() : null;
-    if (fsync == AofTask.Fsync.INLINE && fsyncWaitPolicy.isWorthwhile(context.heldReplies())) {
+    if (fsync == AofTask.Fsync.INLINE && fsyncWaitPolicy.decideToWait(context.heldReplies())) {
       fsyncWaitPolicy.ended(tasks.submitAndAwait(task, FsyncWaitPolicy.MAX_NS));
     } else if (fsync == AofTask.Fsync.NONE
         && isWriteWanted
         && ((AofTask.Write) task).bytes() <= MAX_AWAITED_BYTES
-        && writeWaits.isDue()) {
+        && writeWaits.tryAttempt()) {
       // The disk thread starts sooner on the CPU that this thread frees, and need not wake it
       // again.
       writeWaits.ended(!tasks.submitAndAwait(task, FsyncWaitPolicy.MAX_NS));

@@ -28,8 +28,8 @@ final class FsyncWaitPolicy {
    *
    * @param waiting the number of replies that wait for it
    */
-  boolean isWorthwhile(int waiting) {
-    boolean worthwhile = waiting > 0 && 2 * waiting >= handled && attempts.isDue();
+  boolean decideToWait(int waiting) {
+    boolean worthwhile = waiting > 0 && 2 * waiting >= handled && attempts.tryAttempt();
     handled = 0;
     ended = false;
     return worthwhile;

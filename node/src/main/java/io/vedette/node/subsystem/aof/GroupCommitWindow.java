@@ -32,7 +32,7 @@ final class GroupCommitWindow {
    * @param waiting the number of replies still held
    */
   void begin(int writers, int waiting, long nowNs) {
-    on = writers > 1 && waiting < writers && attempts.isDue();
+    on = writers > 1 && waiting < writers && attempts.tryAttempt();
     expected = writers;
     first = waiting;
     seen = waiting;

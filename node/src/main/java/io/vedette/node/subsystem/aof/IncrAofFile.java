@@ -278,7 +278,7 @@ final class IncrAofFile {
    * Whether another program has overwritten the file, as {@code cp} does. The size does not show
    * that, because the next append fills the gap with zeros. Call it only on the fsync thread.
    */
-  boolean isOverwritten() {
+  boolean checkOverwritten() {
     long bytes = wholeBytes;
     try {
       long tail = tailBefore(bytes);

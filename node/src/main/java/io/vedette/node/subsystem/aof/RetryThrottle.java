@@ -15,7 +15,7 @@ final class RetryThrottle {
   private int skipped;
 
   /** Returns whether to make an attempt this time. */
-  boolean isDue() {
+  boolean tryAttempt() {
     return consecutiveFailures < MAX_CONSECUTIVE_FAILURES || ++skipped % TRY_EVERY == 0;
   }
 

@@ -128,7 +128,7 @@ public final class CommandRecorder implements CommandObserver {
   }
 
   @Override
-  public boolean isNextSampled() {
+  public boolean countDownToSample() {
     return --untilSample <= 0;
   }
 

@@ -47,7 +47,7 @@ final class ScriptWatchdog implements LuaHost {
   private final ShardClock clock;
   private final ScriptMemoryGuard memory;
   private Runnable onInterval = () -> {};
-  private long busyAfterMs = 5000;
+  private long busyAfterMs;
   private long timeoutMs;
   private long startedMs;
   private long loadingEndsMs = NEVER;
@@ -215,6 +215,9 @@ final class ScriptWatchdog implements LuaHost {
     }
     // Let TIME advance, or a script that polls it would never end.
     run.timeMoved = isBusy();
+    if (run.timeMoved) {
+      warnOnce();
+    }
     if (run.killed) {
       LOG.info("Lua script killed by user with SCRIPT KILL.");
       throw new ScriptKilled("ERR Script killed by user with SCRIPT KILL...");
@@ -320,9 +323,10 @@ final class ScriptWatchdog implements LuaHost {
 
   boolean isBusy() {
     // An overdue script is always busy, so that its proxy does not resend it.
-    if (!run.isRunning() || (busyAfterMs <= 0 || elapsedMs() < busyAfterMs) && !isOverdue()) {
-      return false;
-    }
+    return run.isRunning() && (busyAfterMs > 0 && elapsedMs() >= busyAfterMs || isOverdue());
+  }
+
+  private void warnOnce() {
     if (!warned) {
       warned = true;
       LOG.warn(
@@ -332,6 +336,5 @@ final class ScriptWatchdog implements LuaHost {
           run.isEval() ? "SCRIPT KILL" : "FUNCTION KILL",
           run.name());
     }
-    return true;
   }
 }

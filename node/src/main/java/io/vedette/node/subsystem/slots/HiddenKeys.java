@@ -258,7 +258,7 @@ final class HiddenKeys {
 
   /** Returns the master's cleanup progress. */
   List<SlotMoveProgress> progress() {
-    boolean isClean = isClean();
+    boolean isClean = checkClean();
     return cleaned.stream()
         .map(
             move ->
@@ -276,7 +276,7 @@ final class HiddenKeys {
    * Whether the master and its connected replicas have deleted the keys. A disconnected replica
    * does not delay the move: it deletes the keys itself if it is promoted.
    */
-  private boolean isClean() {
+  private boolean checkClean() {
     if (!cleaner.isDone()) {
       return false;
     }

@@ -185,7 +185,7 @@ public final class Database {
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
-    if (slot < 0 || expiration.isGone(segment, slot)) {
+    if (slot < 0 || expiration.expireIfNeeded(segment, slot)) {
       return null;
     }
     if ((options & WRITE) != 0) {
@@ -394,7 +394,7 @@ public final class Database {
     long hash = table.hash(key, offset, length);
     Segment segment = table.segmentOf(hash);
     int slot = segment.find(hash, key, offset, length);
-    if (slot < 0 || expiration.isGone(segment, slot)) {
+    if (slot < 0 || expiration.expireIfNeeded(segment, slot)) {
       return null;
     }
     Object entry = options == IN_BUFFER ? segment.entryInBuffer(slot) : segment.entry(slot);

@@ -46,7 +46,7 @@ final class FieldExpiryPolicy {
    *
    * @return whether no field is left for the caller to see
    */
-  static boolean isGone(Keyspace keyspace, Database database, Segment segment, int slot) {
+  static boolean expireIfNeeded(Keyspace keyspace, Database database, Segment segment, int slot) {
     if (!isDue(segment.earliestFieldExpiryMs(slot), keyspace.nowMs()) || !keyspace.expires()) {
       return false;
     }

@@ -35,10 +35,10 @@ final class KeyExpiry {
         : segment.expiresAtMs(slot);
   }
 
-  boolean isGone(Segment segment, int slot) {
+  boolean expireIfNeeded(Segment segment, int slot) {
     if (segment.expiring == 0 || !isPast(segment.expiresAtMs(slot))) {
       return segment.partlyExpiring > 0
-          && FieldExpiryPolicy.isGone(keyspace, database, segment, slot);
+          && FieldExpiryPolicy.expireIfNeeded(keyspace, database, segment, slot);
     }
     if (mayExpire(segment.entry(slot))) {
       expire(segment, slot);

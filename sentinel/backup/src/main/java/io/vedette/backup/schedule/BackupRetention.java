@@ -130,14 +130,14 @@ final class BackupRetention {
     return isGood;
   }
 
-  boolean isShortening(BackupSettings settings, long nowMs) throws IOException {
+  boolean checkShortening(BackupSettings settings, long nowMs) throws IOException {
     updateGrace(settings, planner(settings, nowMs));
     return grace.isShortening();
   }
 
   /** Whether the archive ends before the retention period that is in force. */
-  boolean hasArchiveExpired(BackupSettings settings, long nowMs) throws IOException {
-    return !isShortening(settings, nowMs)
+  boolean checkArchiveExpired(BackupSettings settings, long nowMs) throws IOException {
+    return !checkShortening(settings, nowMs)
         && ArchivePruner.endMs(storage) < grace.windowMs(grace.appliedMs());
   }
 

@@ -206,7 +206,7 @@ final class BackupSchedule {
    * good backup stays, so the final step deletes only the archive.
    */
   private boolean deleteOldest(BackupSettings settings, long nowMs) throws IOException {
-    if (earlyDeletions >= MAX_EARLY_DELETIONS && retention.isShortening(settings, nowMs)) {
+    if (earlyDeletions >= MAX_EARLY_DELETIONS && retention.checkShortening(settings, nowMs)) {
       return false;
     }
     // Counted first, because a write can fail after the backup is already gone.
@@ -216,7 +216,7 @@ final class BackupSchedule {
     }
     earlyDeletions--;
     return settings.isArchiving()
-        && retention.hasArchiveExpired(settings, nowMs)
+        && retention.checkArchiveExpired(settings, nowMs)
         && deleteArchive();
   }
 

@@ -250,7 +250,7 @@ final class RedisFailover {
       // The new master is down too, so do not wait for the reconfiguration to time out.
       reconfiguration.cancel();
       enter(Step.NONE);
-    } else if (step == Step.REWIRING && reconfiguration.isDone(stepMs)) {
+    } else if (step == Step.REWIRING && reconfiguration.advance(stepMs)) {
       enter(Step.NONE);
     }
   }

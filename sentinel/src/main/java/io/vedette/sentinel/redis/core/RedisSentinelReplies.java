@@ -47,7 +47,7 @@ final class RedisSentinelReplies {
               out);
       case "get-master-addr-by-name" -> address(args.get(2), out);
       case "myid" -> bulk(sentinelCore.context.id, out);
-      case "is-master-down-by-addr" -> isDown(args, out);
+      case "is-master-down-by-addr" -> answerIsMasterDown(args, out);
       case "reset" -> out.integer(reset(args.get(2)));
       case "flushconfig" -> {
         sentinelCore.context.save();
@@ -135,7 +135,7 @@ final class RedisSentinelReplies {
   }
 
   /** Answers IS-MASTER-DOWN-BY-ADDR, which may include a vote request. */
-  private void isDown(List<String> args, ReplyBuffer out) {
+  private void answerIsMasterDown(List<String> args, ReplyBuffer out) {
     long epoch;
     Endpoint asked;
     try {

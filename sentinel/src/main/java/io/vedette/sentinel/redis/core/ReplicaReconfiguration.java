@@ -84,7 +84,7 @@ final class ReplicaReconfiguration {
    * @param startedAtMs when the reconfiguration started
    * @return whether all reachable replicas are done, or the timeout has expired
    */
-  boolean isDone(long startedAtMs) {
+  boolean advance(long startedAtMs) {
     boolean isLate = context.nowMs - startedAtMs > master.settings.failoverTimeoutMs;
     long busy = master.replicas.values().stream().filter(ReplicaReconfiguration::isBusy).count();
     boolean areAllDone = true;

@@ -51,7 +51,7 @@ final class ScriptLookup {
     boolean sharesCommit =
         scope != ScriptScope.DECLARED_KEYS
             && command + 1 < batch.size()
-            && core.scripts().isForwarding(spec, batch, command, core.nowMs())
+            && core.scripts().checkForwarding(spec, batch, command, core.nowMs())
             && !isPlacedByRule(core, batch, command, spec)
             && PipelineRules.startsCrossShardRun(core, batch, command, shard);
     return sharesCommit ? ScriptScope.CROSS_SHARD : scope;

@@ -173,7 +173,7 @@ public final class KnownScripts {
   }
 
   /** Whether a master has recently forwarded messages of this script. */
-  public boolean isForwarding(CommandSpec spec, CommandBatch batch, int command, long nowMs) {
+  public boolean checkForwarding(CommandSpec spec, CommandBatch batch, int command, long nowMs) {
     Entry entry = entry(spec, batch, command, 1);
     entry.forwardingUntilMs = Math.min(entry.forwardingUntilMs, nowMs + CROSS_SHARD_MS);
     return nowMs < entry.forwardingUntilMs;

@@ -146,7 +146,7 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
   public boolean hasLiveFieldAt(long nowMs) {
     return isPacked()
         ? ExpiringListpack.hasLiveFieldAt(bytes(), from(), nowMs)
-        : elements() > times.fields() || times.hasLaterThan(nowMs);
+        : elements() > times.fields() || times.findLaterThan(nowMs);
   }
 
   /** Returns the number of expired fields, which is exact up to {@link #MAX_COUNTED_FIELDS}. */

@@ -151,7 +151,7 @@ final class FieldTimes {
   }
 
   /** Whether a field expires after this time. */
-  boolean hasLaterThan(long nowMs) {
+  boolean findLaterThan(long nowMs) {
     if (latestMs <= nowMs) {
       return false;
     }

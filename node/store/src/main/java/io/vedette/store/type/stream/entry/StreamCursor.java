@@ -67,7 +67,7 @@ public final class StreamCursor {
   public boolean next() {
     while (node != null) {
       while (edge != farEdge) {
-        if (step() && isWithin()) {
+        if (step() && checkRange()) {
           return true;
         }
         if (node == null) {
@@ -106,7 +106,7 @@ public final class StreamCursor {
   }
 
   /** Whether the entry is in the range. Ends the iteration once the cursor has passed the range. */
-  private boolean isWithin() {
+  private boolean checkRange() {
     boolean aboveFirst = StreamId.compare(ms, seq, first.ms(), first.seq()) >= 0;
     boolean belowLast = StreamId.compare(ms, seq, last.ms(), last.seq()) <= 0;
     if (backwards ? !aboveFirst : !belowLast) {
