@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.engine.runtime.ShardMessage;
-import io.vedette.store.command.ClientUnblocker;
 import io.vedette.store.command.ProxySocket;
 import org.junit.jupiter.api.Test;
 
@@ -14,6 +13,7 @@ class ListBlockingTest {
   private final ShardRig.Connection first = rig.connect();
   private final ShardRig.Connection second = rig.connect();
   private final ShardRig.Connection writer = rig.connect();
+  private final ProxySocket proxy = new ProxySocket("p");
 
   @Test
   void servesInOrderOfArrivalAndLogsThePlainCommand() {
@@ -205,38 +205,50 @@ class ListBlockingTest {
 
   @Test
   void proxiedClientsBlockWithoutBlockingTheProxyConnection() {
-    ProxySocket proxy = new ProxySocket("p");
-    first.client.session().proxy(proxy);
-    proxy.markNextBlockable(7);
-    assertThat(first.send("BLPOP k 0")).isEqualTo("+WAITING");
-    proxy.markNextBlockable(8);
-    assertThat(first.send("BRPOP k 0")).isEqualTo("+WAITING");
-    proxy.markNextBlockable(9);
-    assertThat(first.send("BRPOP k 0")).isEqualTo("+WAITING");
+    blockProxied(7, "BLPOP k 0");
+    blockProxied(8, "BRPOP k 0");
+    blockProxied(9, "BRPOP k 0");
     rig.blocking.proxied().cancelWait(first.client.session(), 8);
     assertThat(first.send("PING")).isEqualTo("+PONG");
     writer.send("RPUSH k a b c");
     assertThat(first.take()).isEqualTo(">3 $4 wait :7 *2 $1 k $1 a >3 $4 wait :9 *2 $1 k $1 c");
-    proxy.markNextBlockable(10);
-    assertThat(first.send("BLMOVE x y LEFT LEFT 0")).isEqualTo("+WAITING");
+  }
+
+  @Test
+  void aWriteOnTheProxyConnectionServesItsBlockedClient() {
+    blockProxied(10, "BLMOVE x y LEFT LEFT 0");
     assertThat(first.send("RPUSH x v")).isEqualTo(":1 >3 $4 wait :10 $1 v");
-    proxy.markNextBlockable(12);
-    first.send("BLPOP x 0");
-    ClientUnblocker waiting = rig.blocking.proxied().unblocker(first.client.session(), 12);
-    waiting.unblock(true);
+  }
+
+  @Test
+  void unblocksAProxiedClientWithAnError() {
+    blockProxied(12, "BLPOP x 0");
+    rig.blocking.proxied().unblocker(first.client.session(), 12).unblock(true);
     assertThat(first.take())
         .isEqualTo(">3 $4 wait :12 -UNBLOCKED client unblocked via CLIENT UNBLOCK");
     assertThat(rig.blocking.proxied().unblocker(first.client.session(), 12)).isNull();
-    proxy.markNextBlockable(13);
-    first.send("BLPOP x 0");
+  }
+
+  @Test
+  void unblocksAProxiedClientWithATimeout() {
+    blockProxied(13, "BLPOP x 0");
     rig.blocking.proxied().unblocker(first.client.session(), 13).unblock(false);
     assertThat(first.take()).isEqualTo(">3 $4 wait :13 *-1");
     assertThat(writer.send("RPUSH x v")).isEqualTo(":1");
-    proxy.markNextBlockable(11);
-    first.send("BLPOP gone 0");
+  }
+
+  @Test
+  void aClosedProxyConnectionPopsNothing() {
+    blockProxied(11, "BLPOP gone 0");
     first.close();
     writer.send("RPUSH gone a");
     assertThat(writer.send("LLEN gone")).isEqualTo(":1");
+  }
+
+  private void blockProxied(int waitId, String command) {
+    first.client.session().proxy(proxy);
+    proxy.markNextBlockable(waitId);
+    assertThat(first.send(command)).isEqualTo("+WAITING");
   }
 
   @Test

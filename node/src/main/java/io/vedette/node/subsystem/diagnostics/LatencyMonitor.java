@@ -4,7 +4,6 @@ import io.vedette.store.client.WaitCause;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -81,16 +80,9 @@ public final class LatencyMonitor {
       columns.add(column);
       longest = Math.max(longest, column.length());
     }
-    StringBuilder text = new StringBuilder();
-    String head =
-        String.format(
-            Locale.ROOT,
-            "%s - high %d ms, low %d ms (all time high %d ms)%n",
-            event,
-            high,
-            low,
-            series.worstMs());
-    text.append(head.replace("\r", "")).repeat('-', 80).append('\n');
+    StringBuilder text = new StringBuilder(event);
+    text.append(" - high " + high + " ms, low " + low + " ms");
+    text.append(" (all time high " + series.worstMs() + " ms)\n").repeat('-', 80).append('\n');
     for (int row = 0; row < longest; row++) {
       if (row == GRAPH_ROWS) {
         text.append('\n');

@@ -133,7 +133,7 @@ class CommandRecorderTest {
     assertThat(monitor.of("command").worstMs()).isEqualTo(9);
     assertThat(monitor.graph("command", 3))
         .startsWith("command - high 9 ms, low 6 ms (all time high 9 ms)\n---")
-        .endsWith("\n#_\n\n21\nss\n".replace("#_", "|_"));
+        .endsWith("\n|_\n\n21\nss\n");
     assertThat(monitor.report()).contains("* command: 2 seconds", "SLOWLOG GET");
     assertThat(monitor.forget("command", 0)).isTrue();
     assertThat(monitor.forget("command", 0)).isFalse();

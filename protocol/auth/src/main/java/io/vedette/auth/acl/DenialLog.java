@@ -1,7 +1,6 @@
 package io.vedette.auth.acl;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,13 +65,12 @@ public final class DenialLog {
    */
   public synchronized void add(Event event, String client, long nowMs) {
     totals.merge(event.reason(), 1L, Long::sum);
-    Entry before = null;
-    List<Entry> compared = new ArrayList<>(latestFirst).subList(0, Math.min(COMPARED, size()));
-    for (Entry entry : compared) {
-      if (before == null && entry.event.equals(event) && nowMs - entry.updatedAtMs <= SAME_MS) {
-        before = entry;
-      }
-    }
+    Entry before =
+        latestFirst.stream()
+            .limit(COMPARED)
+            .filter(entry -> entry.event.equals(event) && nowMs - entry.updatedAtMs <= SAME_MS)
+            .findFirst()
+            .orElse(null);
     if (before == null) {
       latestFirst.addFirst(new Entry(nextId++, event, 1, client, nowMs, nowMs));
       shrink();
