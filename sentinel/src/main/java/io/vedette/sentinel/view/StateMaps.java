@@ -151,7 +151,9 @@ final class StateMaps {
     map.put("master-link-status", report.map(HealthReport::linkUp).orElse(false) ? "ok" : "err");
     map.put("master-host", master.host());
     map.put("master-port", Integer.toString(master.port()));
-    map.put("slave-priority", Integer.toString(report.map(HealthReport::priority).orElse(100)));
+    map.put(
+        "slave-priority",
+        Integer.toString(report.map(HealthReport::priority).orElse(HealthReport.DEFAULT_PRIORITY)));
     map.put(
         "slave-repl-offset",
         Long.toString(

@@ -3,8 +3,8 @@ package io.vedette.node.subsystem.aof;
 import java.nio.file.Path;
 
 /**
- * The current append-only file settings, with Redis's defaults. A changed value takes effect at its
- * next use. Confined to the shard's thread.
+ * The current append-only file settings. A changed value takes effect at its next use. Confined to
+ * the shard's thread.
  */
 public final class AofSettings {
   /** {@code dir}/{@code appenddirname}; never changes. */
@@ -17,7 +17,7 @@ public final class AofSettings {
   public boolean enabled;
 
   /** {@code appendfsync}. */
-  public FsyncPolicy policy = FsyncPolicy.EVERYSEC;
+  public FsyncPolicy policy = AofDirectives.APPENDFSYNC.defaultValue();
 
   /** Whether the write confirmation policy overrides the configured {@code appendfsync}. */
   boolean isForConfirmations;
@@ -35,10 +35,10 @@ public final class AofSettings {
   public boolean skipsFsyncWhileSaving;
 
   /** {@code auto-aof-rewrite-percentage}; 0 disables automatic rewrites. */
-  public int rewritePercentage = 100;
+  public int rewritePercentage = AofDirectives.AUTO_AOF_REWRITE_PERCENTAGE.defaultValue();
 
   /** {@code auto-aof-rewrite-min-size}. */
-  public long rewriteMinBytes = 64L << 20;
+  public long rewriteMinBytes = AofDirectives.AUTO_AOF_REWRITE_MIN_SIZE.defaultValue();
 
   /** {@code aof-timestamp-enabled}. */
   public boolean timestamps;

@@ -77,8 +77,8 @@ public final class CopyRoleController {
 
   private boolean hasStandby;
   private boolean retired;
-  private int priority = 100;
-  private boolean announced = true;
+  private int priority = HealthReport.DEFAULT_PRIORITY;
+  private boolean announced;
 
   private SlotSet slots;
 

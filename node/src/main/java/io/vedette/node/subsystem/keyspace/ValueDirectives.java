@@ -8,41 +8,52 @@ import java.util.List;
 
 /** Directives for the keyspace and value encodings, with Redis's names, aliases and defaults. */
 public final class ValueDirectives {
+  private static final PackedLimits DEFAULTS = new PackedLimits();
+
   public static final Directive<Integer> DATABASES =
       Directive.integer("databases", 16, 1, 1024).immutable();
 
   public static final Directive<String> HASH_SEED = Directive.text("hash-seed", "").immutable();
 
   private static final Directive<Long> HASH_MAX_LISTPACK_ENTRIES =
-      Directive.number("hash-max-listpack-entries", 512, 0, Long.MAX_VALUE)
+      Directive.number(
+              "hash-max-listpack-entries", DEFAULTS.hashMaxListpackEntries, 0, Long.MAX_VALUE)
           .alias("hash-max-ziplist-entries");
   private static final Directive<Long> HASH_MAX_LISTPACK_VALUE =
-      Directive.memory("hash-max-listpack-value", 64, 0, Long.MAX_VALUE)
+      Directive.memory("hash-max-listpack-value", DEFAULTS.hashMaxListpackValue, 0, Long.MAX_VALUE)
           .alias("hash-max-ziplist-value");
   private static final Directive<Long> HLL_SPARSE_MAX_BYTES =
-      Directive.memory("hll-sparse-max-bytes", 3000, 0, Long.MAX_VALUE);
+      Directive.memory("hll-sparse-max-bytes", DEFAULTS.hllSparseMaxBytes, 0, Long.MAX_VALUE);
   private static final Directive<Long> SET_MAX_INTSET_ENTRIES =
-      Directive.number("set-max-intset-entries", 512, 0, Long.MAX_VALUE);
+      Directive.number("set-max-intset-entries", DEFAULTS.setMaxIntsetEntries, 0, Long.MAX_VALUE);
   private static final Directive<Long> SET_MAX_LISTPACK_ENTRIES =
-      Directive.number("set-max-listpack-entries", 128, 0, Long.MAX_VALUE);
+      Directive.number(
+          "set-max-listpack-entries", DEFAULTS.setMaxListpackEntries, 0, Long.MAX_VALUE);
   private static final Directive<Long> SET_MAX_LISTPACK_VALUE =
-      Directive.memory("set-max-listpack-value", 64, 0, Long.MAX_VALUE);
+      Directive.memory("set-max-listpack-value", DEFAULTS.setMaxListpackValue, 0, Long.MAX_VALUE);
   private static final Directive<Long> LIST_MAX_LISTPACK_SIZE =
-      Directive.number("list-max-listpack-size", -2, Integer.MIN_VALUE, Integer.MAX_VALUE)
+      Directive.number(
+              "list-max-listpack-size",
+              DEFAULTS.listMaxListpackSize,
+              Integer.MIN_VALUE,
+              Integer.MAX_VALUE)
           .alias("list-max-ziplist-size");
   private static final Directive<Long> STREAM_NODE_MAX_BYTES =
-      Directive.memory("stream-node-max-bytes", 4096, 0, Long.MAX_VALUE);
+      Directive.memory("stream-node-max-bytes", DEFAULTS.streamNodeMaxBytes, 0, Long.MAX_VALUE);
   private static final Directive<Long> STREAM_NODE_MAX_ENTRIES =
-      Directive.number("stream-node-max-entries", 100, 0, Long.MAX_VALUE);
+      Directive.number("stream-node-max-entries", DEFAULTS.streamNodeMaxEntries, 0, Long.MAX_VALUE);
   private static final Directive<Long> STREAM_IDMP_DURATION =
-      Directive.number("stream-idmp-duration", 100, 1, 86_400).lenientInFiles();
+      Directive.number("stream-idmp-duration", DEFAULTS.streamIdmpDurationSeconds, 1, 86_400)
+          .lenientInFiles();
   private static final Directive<Long> STREAM_IDMP_MAXSIZE =
-      Directive.number("stream-idmp-maxsize", 100, 1, 10_000).lenientInFiles();
+      Directive.number("stream-idmp-maxsize", DEFAULTS.streamIdmpMaxSize, 1, 10_000)
+          .lenientInFiles();
   private static final Directive<Long> ZSET_MAX_LISTPACK_ENTRIES =
-      Directive.number("zset-max-listpack-entries", 128, 0, Long.MAX_VALUE)
+      Directive.number(
+              "zset-max-listpack-entries", DEFAULTS.zsetMaxListpackEntries, 0, Long.MAX_VALUE)
           .alias("zset-max-ziplist-entries");
   private static final Directive<Long> ZSET_MAX_LISTPACK_VALUE =
-      Directive.memory("zset-max-listpack-value", 64, 0, Long.MAX_VALUE)
+      Directive.memory("zset-max-listpack-value", DEFAULTS.zsetMaxListpackValue, 0, Long.MAX_VALUE)
           .alias("zset-max-ziplist-value");
 
   public static final List<Directive<?>> LIMITS =

@@ -1,15 +1,15 @@
 package io.vedette.node.subsystem.memory;
 
-/** The current memory settings, with Redis's defaults. Confined to the shard's thread. */
+/** The current memory settings. Confined to the shard's thread. */
 public final class MemorySettings {
   /** {@code maxmemory}; 0: none. */
   public long maxBytes;
 
   /** {@code maxmemory-eviction-tenacity}. */
-  public int tenacity = 10;
+  public int tenacity;
 
   /** {@code replica-ignore-maxmemory}: a replica leaves evictions to its master. */
-  public boolean replicaIgnores = true;
+  public boolean replicaIgnores;
 
   /** {@code lazyfree-lazy-eviction}: propagates evictions as UNLINK instead of DEL. */
   public boolean unlinks;

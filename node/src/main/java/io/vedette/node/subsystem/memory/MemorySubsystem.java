@@ -21,6 +21,7 @@ import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.service.ProcessTitle;
 import io.vedette.store.keyspace.LazyFree;
+import io.vedette.store.keyspace.eviction.Eviction;
 import io.vedette.store.keyspace.eviction.EvictionPolicy;
 import io.vedette.store.keyspace.table.AccessClock;
 import java.util.List;
@@ -37,13 +38,13 @@ public final class MemorySubsystem implements Subsystem {
   public static final Directive<EvictionPolicy> POLICY =
       Directive.choice("maxmemory-policy", EvictionPolicy.NOEVICTION);
   private static final Directive<Integer> SAMPLES =
-      Directive.integer("maxmemory-samples", 5, 1, 64);
+      Directive.integer("maxmemory-samples", Eviction.DEFAULT_SAMPLES, 1, 64);
   private static final Directive<Integer> TENACITY =
       Directive.integer("maxmemory-eviction-tenacity", 10, 0, 100);
   private static final Directive<Integer> LFU_LOG_FACTOR =
-      Directive.integer("lfu-log-factor", 10, 0, Integer.MAX_VALUE);
+      Directive.integer("lfu-log-factor", AccessClock.DEFAULT_LOG_FACTOR, 0, Integer.MAX_VALUE);
   private static final Directive<Integer> LFU_DECAY_TIME =
-      Directive.integer("lfu-decay-time", 1, 0, Integer.MAX_VALUE);
+      Directive.integer("lfu-decay-time", AccessClock.DEFAULT_DECAY_MINUTES, 0, Integer.MAX_VALUE);
   private static final Directive<ClientMemoryLimit> MAXMEMORY_CLIENTS =
       Directive.of("maxmemory-clients", new ClientMemoryLimit.Type(), ClientMemoryLimit.NONE);
   private static final Directive<Boolean> REPLICA_IGNORE_MAXMEMORY =

@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.replication;
 
+import io.vedette.control.message.HealthReport;
 import io.vedette.node.log.ReplicationLog;
 import io.vedette.runtime.config.Directive;
 import java.util.List;
@@ -13,7 +14,8 @@ public final class ReplicationDirectives {
   public static final Directive<Boolean> REPLICA_SERVE_STALE_DATA =
       Directive.yesNo("replica-serve-stale-data", true).alias("slave-serve-stale-data");
   public static final Directive<Integer> REPLICA_PRIORITY =
-      Directive.integer("replica-priority", 100, 0, Integer.MAX_VALUE).alias("slave-priority");
+      Directive.integer("replica-priority", HealthReport.DEFAULT_PRIORITY, 0, Integer.MAX_VALUE)
+          .alias("slave-priority");
   public static final Directive<Boolean> REPLICA_ANNOUNCED =
       Directive.yesNo("replica-announced", true);
   public static final Directive<String> REPLICA_ANNOUNCE_IP =

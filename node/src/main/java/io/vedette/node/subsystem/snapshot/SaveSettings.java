@@ -9,10 +9,10 @@ public final class SaveSettings {
   public OwnedDirectory directory = new OwnedDirectory(Path.of(""));
 
   /** {@code dbfilename}. */
-  public String fileName = "dump.rdb";
+  public String fileName = SnapshotDirectives.DBFILENAME.defaultValue();
 
   /** {@code stop-writes-on-bgsave-error}. */
-  public boolean stopWritesOnError = true;
+  public boolean stopWritesOnError = SnapshotDirectives.STOP_WRITES_ON_BGSAVE_ERROR.defaultValue();
 
   /** {@code rdbchecksum} and {@code rdb-save-incremental-fsync}. */
   public SnapshotSettings file = SnapshotSettings.DEFAULT;

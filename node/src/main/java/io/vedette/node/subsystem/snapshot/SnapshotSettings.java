@@ -8,6 +8,8 @@ package io.vedette.node.subsystem.snapshot;
  *     writing
  */
 public record SnapshotSettings(boolean checksum, boolean incrementalSync) {
-  /** Redis's defaults. */
-  public static final SnapshotSettings DEFAULT = new SnapshotSettings(true, true);
+  public static final SnapshotSettings DEFAULT =
+      new SnapshotSettings(
+          SnapshotDirectives.RDBCHECKSUM.defaultValue(),
+          SnapshotDirectives.RDB_SAVE_INCREMENTAL_FSYNC.defaultValue());
 }

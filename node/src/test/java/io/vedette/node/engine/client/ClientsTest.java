@@ -40,6 +40,7 @@ class ClientsTest {
 
   @Test
   void protectedModeRejectsRemoteClientsUntilAPasswordIsSet() {
+    policy.protectedMode = true;
     assertThat(connect(ELSEWHERE).sent).startsWith("-DENIED Redis is running in protected mode");
     assertThat(connect("[fd00::2]:5000").closed).isTrue();
     assertThat(connect(HERE).closed).isFalse();

@@ -45,6 +45,9 @@ public record HealthReport(
     List<ReplicaReport> replicas,
     More more)
     implements ToSentinel {
+  /** The default of {@code replica-priority}. */
+  public static final int DEFAULT_PRIORITY = 100;
+
   /** The revision of a report that has not been published. */
   public static final long NO_REVISION = 0;
 

@@ -14,6 +14,8 @@ import java.util.random.RandomGenerator;
  * earlier ones.
  */
 public final class Eviction {
+  public static final int DEFAULT_SAMPLES = 5;
+
   /** The result of an eviction run. */
   public enum Outcome {
     /** Memory usage is within the limit. */
@@ -52,7 +54,7 @@ public final class Eviction {
   private final EvictionListener listener;
   private final EvictionPool pool = new EvictionPool();
   private EvictionPolicy policy = EvictionPolicy.NOEVICTION;
-  private int sampleSize = 5;
+  private int sampleSize = DEFAULT_SAMPLES;
   private int nextDatabase;
 
   public Eviction(Keyspace keyspace, EvictionListener listener) {

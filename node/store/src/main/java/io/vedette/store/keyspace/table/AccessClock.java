@@ -11,6 +11,9 @@ import java.util.random.RandomGenerator;
  * become meaningful again.
  */
 public final class AccessClock {
+  public static final int DEFAULT_LOG_FACTOR = 10;
+  public static final int DEFAULT_DECAY_MINUTES = 1;
+
   static final int MASK = 0xffffff;
   private static final int MINUTES_MASK = 0xffff;
   private static final int COUNTER_MASK = 0xff;
@@ -21,8 +24,8 @@ public final class AccessClock {
   private final RandomGenerator random;
   private boolean usesLfu;
   private boolean ignoresReads;
-  private int logFactor = 10;
-  private int decayMinutes = 1;
+  private int logFactor = DEFAULT_LOG_FACTOR;
+  private int decayMinutes = DEFAULT_DECAY_MINUTES;
   private int seconds;
   private int minutes;
 
