@@ -2,7 +2,7 @@ package io.vedette.sentinel;
 
 import io.vedette.auth.acl.PasswordHash;
 import io.vedette.auth.acl.User;
-import io.vedette.control.wire.LwwStore;
+import io.vedette.control.state.LwwStore;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.auth.acl.User;
 import io.vedette.auth.acl.Users;
 import io.vedette.control.ConfiguredDefaultUser;
-import io.vedette.control.wire.LwwStore;
+import io.vedette.control.state.LwwStore;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.vedette.node.copy;
 
 import io.vedette.node.subsystem.aof.AofDisk;
-import io.vedette.node.subsystem.control.CrashRecord;
+import io.vedette.node.subsystem.control.role.CrashRecord;
 import io.vedette.node.subsystem.recovery.LoadingState;
 import io.vedette.node.subsystem.replication.common.ReplicationPort;
 import io.vedette.node.subsystem.replication.replica.MasterConnector;

@@ -3,7 +3,7 @@ package io.vedette.node.copy;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.http.WebDirectives;
 import io.vedette.node.subsystem.acl.AccessDirectives;
-import io.vedette.node.subsystem.control.ClusterDirectives;
+import io.vedette.node.subsystem.control.endpoint.ClusterDirectives;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;

@@ -1,8 +1,8 @@
 package io.vedette.node.copy;
 
 import io.vedette.control.BackupQueries;
-import io.vedette.node.subsystem.control.ClusterDirectives;
-import io.vedette.node.subsystem.control.SiteGuard;
+import io.vedette.node.subsystem.control.endpoint.ClusterDirectives;
+import io.vedette.node.subsystem.control.role.SiteGuard;
 import io.vedette.node.subsystem.diagnostics.DiagnosticsDirectives;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.protocol.resp.Refusal;

@@ -9,7 +9,7 @@ import io.vedette.node.engine.admission.SlotGuard;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.aof.AppendOnlyFile;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
-import io.vedette.node.subsystem.control.CopyRoleController;
+import io.vedette.node.subsystem.control.role.CopyRoleController;
 import io.vedette.node.subsystem.debug.Reload;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.node.subsystem.recovery.LoadingState;

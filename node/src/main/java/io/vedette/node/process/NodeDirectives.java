@@ -1,12 +1,12 @@
 package io.vedette.node.process;
 
 import io.vedette.control.ExternalDirectives;
+import io.vedette.control.ShutdownGate;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.PeerAuthentication;
-import io.vedette.control.wire.ShutdownGate;
 import io.vedette.node.proxy.config.ProxyDirectives;
-import io.vedette.node.subsystem.control.ClusterDirectives;
-import io.vedette.node.subsystem.control.SiteGuard;
+import io.vedette.node.subsystem.control.endpoint.ClusterDirectives;
+import io.vedette.node.subsystem.control.role.SiteGuard;
 import io.vedette.node.subsystem.drill.DrillSubsystem;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;

@@ -1,8 +1,8 @@
 package io.vedette.node.process;
 
 import io.vedette.control.message.Incident;
+import io.vedette.control.state.FailedSaves;
 import io.vedette.control.wire.ControlTransport;
-import io.vedette.control.wire.FailedSaves;
 import io.vedette.control.wire.PeerQueries;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.http.WebDirectives;

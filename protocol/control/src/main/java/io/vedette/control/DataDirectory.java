@@ -1,6 +1,6 @@
 package io.vedette.control;
 
-import io.vedette.control.wire.FailedSaves;
+import io.vedette.control.state.FailedSaves;
 import io.vedette.runtime.file.DiskStep;
 import io.vedette.runtime.file.FileErrors;
 import io.vedette.runtime.file.LockFile;

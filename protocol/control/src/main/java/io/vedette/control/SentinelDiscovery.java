@@ -1,8 +1,8 @@
 package io.vedette.control;
 
+import io.vedette.control.state.LwwStore;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.JoinQuery;
-import io.vedette.control.wire.LwwStore;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.ConfigException;

@@ -1,7 +1,7 @@
 package io.vedette.sentinel.history;
 
 import io.vedette.control.message.ClusterChange;
-import io.vedette.control.wire.FailedSaves;
+import io.vedette.control.state.FailedSaves;
 import io.vedette.runtime.file.DiskStep;
 import io.vedette.runtime.process.MemberContext;
 import java.io.IOException;

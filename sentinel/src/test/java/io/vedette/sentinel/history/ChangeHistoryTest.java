@@ -10,7 +10,7 @@ import io.vedette.control.message.Incident;
 import io.vedette.control.message.Outage;
 import io.vedette.control.message.WireReader;
 import io.vedette.control.message.WireWriter;
-import io.vedette.control.wire.FailedSaves;
+import io.vedette.control.state.FailedSaves;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.runtime.file.DiskStep;
 import io.vedette.sentinel.dashboard.FailoverHistory;

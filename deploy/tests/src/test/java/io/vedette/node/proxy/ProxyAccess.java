@@ -1,10 +1,10 @@
 package io.vedette.node.proxy;
 
-import io.vedette.node.proxy.client.ClientOutput;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.client.reply.ClientOutput;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.config.ProxySettings;
 import io.vedette.node.proxy.local.CommandCounter;

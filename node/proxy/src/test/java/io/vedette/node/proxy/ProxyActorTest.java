@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
+import io.vedette.control.state.LwwStore;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.control.wire.ControlTransport;
-import io.vedette.control.wire.LwwStore;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.socket.ProxyPort;

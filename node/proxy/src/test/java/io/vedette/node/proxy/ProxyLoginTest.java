@@ -3,7 +3,7 @@ package io.vedette.node.proxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.vedette.node.proxy.client.InFlightWindow;
+import io.vedette.node.proxy.client.reply.InFlightWindow;
 import io.vedette.node.proxy.socket.ProxyPort;
 import java.io.IOException;
 import java.util.List;

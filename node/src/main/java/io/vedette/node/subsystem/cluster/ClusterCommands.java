@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.cluster;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.subsystem.control.CopyMembership;
-import io.vedette.node.subsystem.control.CopyRoleController;
+import io.vedette.node.subsystem.control.role.CopyRoleController;
 import io.vedette.node.subsystem.slots.SlotMigrationState;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotRange;

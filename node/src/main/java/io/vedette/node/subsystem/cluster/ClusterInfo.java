@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.cluster;
 import io.vedette.control.message.CopyRole;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.stats.InfoText;
-import io.vedette.node.subsystem.control.CopyRoleController;
+import io.vedette.node.subsystem.control.role.CopyRoleController;
 import io.vedette.protocol.topology.SlotRange;
 
 /** Builds the reply to CLUSTER INFO. */

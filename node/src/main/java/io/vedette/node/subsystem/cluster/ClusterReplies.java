@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.cluster;
 
-import io.vedette.node.subsystem.control.ClientEndpoint;
-import io.vedette.node.subsystem.control.ClusterDirectives.EndpointType;
+import io.vedette.node.subsystem.control.endpoint.ClientEndpoint;
+import io.vedette.node.subsystem.control.endpoint.ClusterDirectives.EndpointType;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotRange;

@@ -2,9 +2,9 @@ package io.vedette.node.subsystem.cluster;
 
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
-import io.vedette.node.subsystem.control.ClusterDirectives;
 import io.vedette.node.subsystem.control.ControlSubsystem;
 import io.vedette.node.subsystem.control.CopyMembership;
+import io.vedette.node.subsystem.control.endpoint.ClusterDirectives;
 import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.slots.SlotMigrationState;

@@ -1,7 +1,7 @@
 package io.vedette.node.subsystem.cluster;
 
 import io.vedette.node.engine.ShardCopyContext;
-import io.vedette.node.subsystem.control.CopyRoleController;
+import io.vedette.node.subsystem.control.role.CopyRoleController;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;

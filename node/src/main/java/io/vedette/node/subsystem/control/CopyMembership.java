@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.control;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.SettingsReplication;
+import io.vedette.node.subsystem.control.endpoint.EndpointDirectory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.RedisVersion;
 import java.util.function.BiConsumer;

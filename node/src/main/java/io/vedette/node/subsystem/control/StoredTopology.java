@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.control;
 import io.vedette.control.message.MalformedMessageException;
 import io.vedette.control.message.MessageCodec;
 import io.vedette.control.message.TopologyUpdate;
-import io.vedette.control.wire.LwwStore;
+import io.vedette.control.state.LwwStore;
 import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Topology;

@@ -1,8 +1,5 @@
 /**
- * Connects a shard copy to the sentinels and proxies. Start with {@link
- * io.vedette.node.subsystem.control.CopyRoleController}, the state machine for roles, epochs,
- * leases and fencing. {@link io.vedette.node.subsystem.control.ControlSubsystem} passes the
- * sentinels' messages to it, and {@link io.vedette.node.subsystem.control.ProxyHandlers} implements
- * the commands that proxies send.
+ * Connects a shard copy to the sentinels and proxies. Start with {@code ControlSubsystem}, which
+ * passes the sentinels' messages to the copy's role and reports the copy's condition.
  */
 package io.vedette.node.subsystem.control;

@@ -5,7 +5,7 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.SubsystemDescriptor;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.subsystem.confirm.ConfirmDirectives;
-import io.vedette.node.subsystem.control.CopyRoleController;
+import io.vedette.node.subsystem.control.role.CopyRoleController;
 import io.vedette.protocol.reads.ReadFrom;
 import io.vedette.protocol.reads.ReadSettings;
 import io.vedette.protocol.resp.ProxyCommands;

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.reads;
 
 import io.vedette.control.message.CopyRole;
 import io.vedette.node.engine.propagation.WriteStream;
-import io.vedette.node.subsystem.control.CopyRoleController;
+import io.vedette.node.subsystem.control.role.CopyRoleController;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;

@@ -8,7 +8,7 @@ import io.vedette.control.message.ClusterStatus.CopyStatus;
 import io.vedette.control.message.ClusterStatus.NodeAddress;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.process.NodeDirectives;
-import io.vedette.node.subsystem.control.EndpointDirectory;
+import io.vedette.node.subsystem.control.endpoint.EndpointDirectory;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;

@@ -2,7 +2,7 @@ package io.vedette.node.subsystem.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.control.wire.LwwStore;
+import io.vedette.control.state.LwwStore;
 import io.vedette.node.subsystem.control.StoredTopology.Verdict;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;

@@ -3,8 +3,8 @@ package io.vedette.node.subsystem.slots;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.vedette.node.subsystem.control.ClusterDirectives;
-import io.vedette.node.subsystem.control.EndpointDirectory;
+import io.vedette.node.subsystem.control.endpoint.ClusterDirectives;
+import io.vedette.node.subsystem.control.endpoint.EndpointDirectory;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotSet;

@@ -1,5 +1,6 @@
 package io.vedette.control.wire;
 
+import io.vedette.control.state.LwwStore;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyStamp;

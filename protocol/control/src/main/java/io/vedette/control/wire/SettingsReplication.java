@@ -2,6 +2,8 @@ package io.vedette.control.wire;
 
 import io.vedette.control.message.WireReader;
 import io.vedette.control.message.WireWriter;
+import io.vedette.control.state.LwwMap;
+import io.vedette.control.state.LwwStore;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -8,6 +8,7 @@ import io.vedette.control.message.DownVote;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.HealthCheck;
 import io.vedette.control.message.Role;
+import io.vedette.control.state.LwwStore;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.topology.Endpoint;

@@ -1,5 +1,6 @@
 package io.vedette.control.wire;
 
+import io.vedette.control.state.LwwStore;
 import java.util.List;
 
 /** Keeps its lines across the simulated restart of a process. */

@@ -2,6 +2,7 @@ package io.vedette.control.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.control.state.LwwStore;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Topology;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.message.WireReader;
 import io.vedette.control.message.WireWriter;
+import io.vedette.control.state.LwwMap;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.testkit.Seeds;
 import java.util.ArrayDeque;

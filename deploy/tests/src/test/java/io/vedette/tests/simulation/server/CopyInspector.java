@@ -1,8 +1,8 @@
 package io.vedette.tests.simulation.server;
 
 import io.vedette.control.message.ReplicationProgress;
-import io.vedette.node.subsystem.control.CopyRoleController;
-import io.vedette.node.subsystem.control.CopyRoleControllerAccess;
+import io.vedette.node.subsystem.control.role.CopyRoleController;
+import io.vedette.node.subsystem.control.role.CopyRoleControllerAccess;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;

@@ -2,7 +2,7 @@ package io.vedette.tests.simulation.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.subsystem.control.CrashRecord;
+import io.vedette.node.subsystem.control.role.CrashRecord;
 import io.vedette.runtime.file.DurableFile;
 import io.vedette.testkit.FileSlip;
 import io.vedette.testkit.Seeds;

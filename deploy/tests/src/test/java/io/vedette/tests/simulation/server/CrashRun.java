@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.client.Reply;
 import io.vedette.node.subsystem.aof.AofFilesAccess;
 import io.vedette.node.subsystem.aof.AppendOnlyFile;
-import io.vedette.node.subsystem.control.CrashRecord;
+import io.vedette.node.subsystem.control.role.CrashRecord;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.runtime.file.DiskStep;
 import io.vedette.tests.simulation.disk.CrashPoints;

@@ -1,6 +1,6 @@
 package io.vedette.tests.simulation.server;
 
-import io.vedette.control.wire.LwwStore;
+import io.vedette.control.state.LwwStore;
 import io.vedette.runtime.file.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.vedette.tests.simulation.server;
 
-import io.vedette.node.proxy.client.ClientOutput;
 import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.client.reply.ClientOutput;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.tests.simulation.world.SimSocket;
 import java.util.ArrayDeque;

@@ -3,6 +3,10 @@ package io.vedette.node.proxy.client;
 import io.vedette.auth.acl.DenialLog;
 import io.vedette.auth.login.AuthRateLimiter;
 import io.vedette.control.message.ServiceReport;
+import io.vedette.node.proxy.client.shared.BroadcastPrefixes;
+import io.vedette.node.proxy.client.shared.ClientCounts;
+import io.vedette.node.proxy.client.shared.PeerProxies;
+import io.vedette.node.proxy.client.shared.RunningSave;
 import io.vedette.node.proxy.replica.ReplicaReadStats;
 import io.vedette.node.proxy.sample.KeySampler;
 import io.vedette.node.proxy.service.ServiceMonitor;
@@ -153,5 +157,19 @@ public final class ClientRegistry {
 
   public RunningSave runningSave() {
     return runningSave;
+  }
+
+  public ClientCounts counts() {
+    long blocked = 0;
+    long tracking = 0;
+    long subscribed = 0;
+    long watching = 0;
+    for (ProxyClientInfo client : all()) {
+      blocked += client.isBlocked() ? 1 : 0;
+      tracking += client.isTracking() ? 1 : 0;
+      subscribed += client.isSubscriber() ? 1 : 0;
+      watching += client.isWatching() ? 1 : 0;
+    }
+    return new ClientCounts(count(), blocked, tracking, subscribed, watching);
   }
 }

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.client.shared.BroadcastPrefixes;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.client.latency.ReplyLatencies;
 import io.vedette.node.proxy.replica.ReplicaPool;
 import io.vedette.node.proxy.script.KnownScripts;
 import io.vedette.node.proxy.upstream.ShardState;

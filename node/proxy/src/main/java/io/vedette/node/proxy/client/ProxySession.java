@@ -1,5 +1,7 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.client.reply.ClientOutput;
+import io.vedette.node.proxy.client.reply.ReplyOrder;
 import io.vedette.node.proxy.replica.SessionReads;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.UpstreamConnection;

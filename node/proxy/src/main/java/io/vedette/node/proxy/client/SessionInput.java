@@ -1,5 +1,7 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.client.reply.ClientOutput;
+import io.vedette.node.proxy.client.reply.ReplyOrder;
 import io.vedette.protocol.resp.CommandBatch;
 import java.util.BitSet;
 

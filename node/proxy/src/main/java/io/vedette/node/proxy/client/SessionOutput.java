@@ -1,5 +1,7 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.client.reply.ClientOutput;
+import io.vedette.node.proxy.client.reply.ReplyOrder;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.node.proxy.upstream.queue.ReplyCollector;
@@ -21,7 +23,7 @@ public final class SessionOutput {
    */
   static final long MAX_OUTPUT_BYTES = 256L << 20;
 
-  /** For smaller replies, the {@link InFlightWindow} is enough. */
+  /** For smaller replies, the {@code InFlightWindow} is enough. */
   private static final int MIN_POSTPONED_BYTES = 8 * 1024;
 
   /**

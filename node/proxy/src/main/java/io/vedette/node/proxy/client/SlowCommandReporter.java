@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.client;
 
+import io.vedette.node.proxy.client.latency.RequestExcerpts;
 import io.vedette.node.proxy.upstream.ShardState;
 import io.vedette.node.proxy.upstream.queue.CommandTiming;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;

@@ -2,7 +2,7 @@ package io.vedette.node.proxy.gather;
 
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
-import io.vedette.node.proxy.client.RunningSave;
+import io.vedette.node.proxy.client.shared.RunningSave;
 import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.node.proxy.upstream.codec.ShardError;
 import io.vedette.node.proxy.upstream.link.ShardTarget;

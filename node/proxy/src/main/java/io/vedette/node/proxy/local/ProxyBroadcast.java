@@ -3,9 +3,9 @@ package io.vedette.node.proxy.local;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.vedette.node.proxy.client.LocalCall;
-import io.vedette.node.proxy.client.PeerProxies;
-import io.vedette.node.proxy.client.PeerProxies.Peer;
 import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.shared.PeerProxies;
+import io.vedette.node.proxy.client.shared.PeerProxies.Peer;
 import io.vedette.node.proxy.config.ProxySettings;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;

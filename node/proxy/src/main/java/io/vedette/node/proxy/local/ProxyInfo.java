@@ -1,11 +1,11 @@
 package io.vedette.node.proxy.local;
 
 import io.vedette.auth.acl.DenialLog;
-import io.vedette.node.proxy.client.ClientCounts;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.LocalCall;
-import io.vedette.node.proxy.client.PeerProxies;
 import io.vedette.node.proxy.client.ProxyCore;
+import io.vedette.node.proxy.client.shared.ClientCounts;
+import io.vedette.node.proxy.client.shared.PeerProxies;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.gather.InfoMerge;
 import io.vedette.node.proxy.gather.InfoScatter;
@@ -175,9 +175,7 @@ final class ProxyInfo {
     ClientRegistry clients = processInfo.clients();
     List<PeerProxies.Peer> peers = clients.peers().reachable(core.nowMs());
     ClientCounts total =
-        peers.stream()
-            .map(PeerProxies.Peer::counts)
-            .reduce(ClientCounts.of(clients), ClientCounts::plus);
+        peers.stream().map(PeerProxies.Peer::counts).reduce(clients.counts(), ClientCounts::plus);
     fields.put("connected_clients", total.connected());
     fields.put("maxclients", clients.maxClients());
     fields.put("blocked_clients", total.blocked());

@@ -7,9 +7,9 @@ import io.vedette.control.message.Role;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.PeerQueries;
 import io.vedette.control.wire.SentinelClient;
-import io.vedette.node.proxy.client.ClientCounts;
-import io.vedette.node.proxy.client.PeerProxies;
-import io.vedette.node.proxy.client.PeerProxies.Peer;
+import io.vedette.node.proxy.client.shared.ClientCounts;
+import io.vedette.node.proxy.client.shared.PeerProxies;
+import io.vedette.node.proxy.client.shared.PeerProxies.Peer;
 import io.vedette.node.proxy.local.ProxyProcessInfo;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
@@ -102,7 +102,7 @@ final class PeerProxiesAdapter {
         "\n",
         process.config().name(),
         process.config().control().toString(),
-        ClientCounts.of(process.clients()).encode());
+        process.clients().counts().encode());
   }
 
   private void onHeartbeat(String text) {

@@ -3,7 +3,7 @@ package io.vedette.node.proxy.local;
 import static io.vedette.node.proxy.local.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.proxy.client.InFlightWindow;
+import io.vedette.node.proxy.client.reply.InFlightWindow;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import org.junit.jupiter.api.Test;
 

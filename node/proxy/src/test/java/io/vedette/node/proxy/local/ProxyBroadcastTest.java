@@ -3,8 +3,7 @@ package io.vedette.node.proxy.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.ProcessDescriptor;
-import io.vedette.node.proxy.client.ClientCounts;
-import io.vedette.node.proxy.client.PeerProxies;
+import io.vedette.node.proxy.client.shared.PeerProxies;
 import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
@@ -31,8 +30,7 @@ class ProxyBroadcastTest {
     peers.setTransport(
         (_, request) -> CompletableFuture.completedFuture(other.local.runForPeer(request)));
     peers.onHeartbeat(
-        new PeerProxies.Peer(
-            "proxy-2", OTHER, proxy.core.nowMs(), ClientCounts.of(other.registry)));
+        new PeerProxies.Peer("proxy-2", OTHER, proxy.core.nowMs(), other.registry.counts()));
   }
 
   private String call(String... commands) {

@@ -2,13 +2,13 @@ package io.vedette.node.proxy.local;
 
 import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.wire.SentinelDirectory;
-import io.vedette.node.proxy.client.ClientOutput;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.SiblingLoop;
+import io.vedette.node.proxy.client.reply.ClientOutput;
 import io.vedette.node.proxy.config.DatabaseDirectives;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.config.ProxySettings;

@@ -10,7 +10,7 @@ import io.vedette.http.metrics.MetricSet;
 import io.vedette.node.proxy.ProxyPorts;
 import io.vedette.node.proxy.ScriptedShard;
 import io.vedette.node.proxy.SocketClient;
-import io.vedette.node.proxy.client.InFlightWindow;
+import io.vedette.node.proxy.client.reply.InFlightWindow;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SlotRange;
 import io.vedette.transport.SocketHandoffChannel;

@@ -1,0 +1,2 @@
+/** The addresses that a node reports to Redis Cluster clients. */
+package io.vedette.node.subsystem.control.endpoint;
