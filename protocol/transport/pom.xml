@@ -10,7 +10,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>vedette-transport</artifactId>
-  <name>Vedette: sockets, TLS and multiplexing</name>
+  <name>Vedette: sockets and TLS</name>
 
   <dependencies>
     <dependency>

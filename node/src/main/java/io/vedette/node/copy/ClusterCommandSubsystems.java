@@ -45,8 +45,7 @@ final class ClusterCommandSubsystems {
     PeerConnector peers =
         data.adapters
             .peers()
-            .orElseGet(
-                () -> TransactionSubsystem.connector(copy, data.environment.sockets(), stream));
+            .orElseGet(() -> TransactionSubsystem.connector(copy, data.environment.dialer()));
     transactions =
         new TransactionSubsystem(
             copy,

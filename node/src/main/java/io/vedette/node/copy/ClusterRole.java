@@ -75,7 +75,7 @@ final class ClusterRole implements RoleSubsystems {
             data.pubSub.pubSub(),
             data.diagnostics.recorder(),
             data.memory.limit(),
-            environment.sockets(),
+            environment.dialer(),
             data.adapters.imports(),
             commandPath);
     damagedFiles =

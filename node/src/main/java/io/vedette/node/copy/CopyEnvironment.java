@@ -7,9 +7,9 @@ import io.vedette.node.engine.socket.PortSettings;
 import io.vedette.node.stats.ProcessInfo;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.memory.MemoryShare;
-import io.vedette.node.subsystem.replication.replica.MasterLink;
 import io.vedette.node.subsystem.shutdown.ShutdownCoordinator;
 import io.vedette.runtime.config.ConfigFile;
+import io.vedette.transport.Dialer;
 import java.util.Optional;
 
 /**
@@ -18,8 +18,8 @@ import java.util.Optional;
  * @param descriptor the copy's directory and port
  * @param host is told when the copy starts to serve or fails
  * @param port the settings of the client port
- * @param sockets opens connections to other copies; may be null if {@link CopyAdapters} replaces
- *     all of them
+ * @param dialer opens connections to other copies; may be null if {@link CopyAdapters} replaces all
+ *     of them
  * @param userReplication shares changes to users with the other copies
  * @param memory the memory budget of all copies in the process
  * @param process statistics of the process
@@ -31,7 +31,7 @@ public record CopyEnvironment(
     CopyDescriptor descriptor,
     CopyHost host,
     PortSettings port,
-    MasterLink.Sockets sockets,
+    Dialer dialer,
     UserReplication userReplication,
     MemoryShare memory,
     ProcessInfo process,

@@ -79,11 +79,7 @@ final class DataSubsystems {
 
     replication =
         new ReplicationSubsystem(
-            copy,
-            descriptor,
-            diagnostics.recorder(),
-            environment.sockets(),
-            adapters.replication());
+            copy, descriptor, diagnostics.recorder(), environment.dialer(), adapters.replication());
     stream = replication.replication();
     snapshot =
         new SnapshotSubsystem(

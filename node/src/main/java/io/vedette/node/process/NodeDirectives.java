@@ -12,7 +12,6 @@ import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.service.ServiceDirectives;
-import io.vedette.transport.mux.MuxPorts;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -44,9 +43,11 @@ public final class NodeDirectives {
   static final Directive<Integer> PROXY_PORT =
       Directive.integer("proxy-port", 0, 0, 65_535).immutable();
 
-  /** An event loop's connections are multiplexed if it hosts at least this many copies. */
-  static final Directive<Integer> TRUNK_MIN_COPIES =
-      Directive.integer("trunk-min-copies", 32, MuxPorts.MIN_COPIES, Integer.MAX_VALUE).immutable();
+  /** Configuration files of release 0.10 may contain this directive. */
+  private static final Directive<Integer> TRUNK_MIN_COPIES =
+      Directive.integer("trunk-min-copies", 32, 0, Integer.MAX_VALUE)
+          .immutable()
+          .noOp("every connection has its own socket");
 
   private NodeDirectives() {}
 

@@ -47,7 +47,6 @@ import io.vedette.node.subsystem.shutdown.ShutdownDirectives;
 import io.vedette.node.subsystem.shutdown.ShutdownRequest;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
-import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.RedisVersion;
 import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigException;
@@ -73,7 +72,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
 
 /** A node of a cluster: hosts the copies that the sentinels' topology gives it. */
@@ -298,16 +296,6 @@ public final class NodeProcess {
     return shard % host.loops().count();
   }
 
-  private static boolean wantsMuxes(
-      ShardCopyLauncher.Host host, NodeIdentity identity, Topology topology, int loop) {
-    long copies =
-        IntStream.range(0, topology.shards().size())
-            .filter(shard -> loopOf(host, shard) == loop)
-            .filter(shard -> topology.shards().get(shard).copy(identity.name()).isPresent())
-            .count();
-    return copies >= host.config().get(NodeDirectives.TRUNK_MIN_COPIES);
-  }
-
   private static Behavior<Void> guardian(
       NodeIdentity identity,
       SentinelDirectory sentinels,
@@ -328,9 +316,6 @@ public final class NodeProcess {
               (parent, shard, index, role) -> {
                 SharedHashSeed.apply(host.config(), role.topology(), peerAuthentication);
                 int loop = loopOf(host, index);
-                host.loops()
-                    .muxPorts(loop)
-                    .setAcceptsMuxes(wantsMuxes(host, identity, role.topology(), loop));
                 // Do not use the topology's port, which may be that of an earlier process.
                 int number = identity.copy(index).port();
                 CopyPort listener = new CopyPort(host, shard.name(), number);

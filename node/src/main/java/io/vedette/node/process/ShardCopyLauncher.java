@@ -26,7 +26,6 @@ import io.vedette.node.subsystem.acl.AccessDirectives;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.keyspace.CopyKeyspace;
 import io.vedette.node.subsystem.memory.MemoryShare;
-import io.vedette.node.subsystem.replication.replica.MasterLink;
 import io.vedette.node.subsystem.server.InfoCommand;
 import io.vedette.node.subsystem.snapshot.TemporaryFiles;
 import io.vedette.runtime.config.ConfigFile;
@@ -159,7 +158,6 @@ public final class ShardCopyLauncher {
             copy.connections,
             loops.transport(),
             loops.loop(loop),
-            loops.muxPorts(loop),
             shard,
             host.config().get(ConnectionDirectives.TCP_BACKLOG));
     opening.open(copy.listener, shard);
@@ -184,8 +182,7 @@ public final class ShardCopyLauncher {
             descriptor,
             new Process(),
             connections,
-            new MasterLink.Sockets(
-                host.loops().dialer(loop), host.loops().muxPorts(loop)::acceptsMuxes),
+            host.loops().dialer(loop),
             new UserReplication(users, this::changed),
             host.memory(),
             processInfo(),

@@ -47,16 +47,6 @@ public final class ProxyCommands {
   public static final String PROXY = "PROXY";
 
   /**
-   * {@code VEDETTE TRUNK} starts multiplexing. A proxy, a replica or another shard's master may
-   * send it on a new connection, preceded by nothing but {@code AUTH}. After the reply {@code
-   * +TRUNK <loop> <port>}, the connection carries frames instead of RESP, for any number of streams
-   * to the copies on that event loop. {@code loop} identifies the event loop in 16 hexadecimal
-   * digits, and a stream addresses this copy by {@code port}. After any other reply, such as {@code
-   * +NO}, the connection remains a RESP connection.
-   */
-  public static final String TRUNK = "TRUNK";
-
-  /**
    * {@code VEDETTE WAIT <id> <replicas> <timeout ms>} waits until that many replicas have
    * acknowledged the shard's current replication offset, which covers the earlier writes of all
    * connections. It does not block the connection: the reply is {@code +OK} or an error. After

@@ -330,7 +330,7 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
     return isInputRejected;
   }
 
-  protected final void markInputEnded() {
+  private void markInputEnded() {
     hasInputEnded = true;
   }
 

@@ -65,6 +65,11 @@ class DirectivesTest {
   }
 
   @Test
+  void aNodeIgnoresADirectiveThatOnlyRelease010Uses() {
+    assertThat(NODE.inFile("trunk-min-copies").noOpReason()).isNotNull();
+  }
+
+  @Test
   void theTablesNameOnlyDirectives() {
     List<Directives> kinds =
         List.of(SERVER, NODE, ProxyDirectives.ALL, SentinelSettings.DIRECTIVES);

@@ -3,9 +3,8 @@ package io.vedette.node.engine.loop;
 import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
 import io.vedette.transport.CpuList;
+import io.vedette.transport.Dialer;
 import io.vedette.transport.Transport;
-import io.vedette.transport.mux.Dialer;
-import io.vedette.transport.mux.MuxPorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -20,7 +19,6 @@ public final class EventLoops {
   private final Transport transport;
   private final IoEventLoopGroup group;
   private final List<EventLoop> loops = new ArrayList<>();
-  private final List<MuxPorts> muxPorts = new ArrayList<>();
   private final List<Dialer> dialers = new ArrayList<>();
   private final List<LoopTicker> tickers = new ArrayList<>();
 
@@ -35,7 +33,6 @@ public final class EventLoops {
     this.group = started.group();
     for (int i = 0; i < count; i++) {
       loops.add(group.next());
-      muxPorts.add(new MuxPorts());
       dialers.add(new Dialer(transport, loops.get(i)));
       tickers.add(new LoopTicker(loops.get(i)));
     }
@@ -51,11 +48,6 @@ public final class EventLoops {
 
   public EventLoop loop(int index) {
     return loops.get(index);
-  }
-
-  /** The ports reachable by multiplexed connections on loop {@code index}. */
-  public MuxPorts muxPorts(int index) {
-    return muxPorts.get(index);
   }
 
   /** Returns the dialer for outgoing connections on loop {@code index}. */

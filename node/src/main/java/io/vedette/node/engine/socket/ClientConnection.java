@@ -28,7 +28,6 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,9 +69,6 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
 
   /** The input that the connection's new owner has received and not yet handled. */
   private long forwardedBytes;
-
-  /** Whether the socket is now a multiplexed connection, which this client must not close. */
-  private boolean isMux;
 
   /** Lifts the limits on input, which can arrive before the shard has handled the login. */
   private boolean isCertified;
@@ -468,47 +464,19 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   }
 
   @Override
-  public Optional<String> upgradeToMux() {
-    // Refuse the upgrade if the client has sent more input or disconnected before the reply.
-    Optional<String> offer =
-        receiving == null && !hasDeferredInput() && !hasInputEnded()
-            ? port.muxPorts().upgradeToMux(channel, this)
-            : Optional.empty();
-    isMux |= offer.isPresent();
-    return offer;
-  }
-
-  @Override
   public void close() {
-    if (isMux) {
-      leaveMux();
-    } else {
-      writeMessages();
-      flushAndClose();
-    }
+    writeMessages();
+    flushAndClose();
   }
 
   @Override
   public void expectClose() {
-    if (!isMux) {
-      tryCork();
-    }
+    tryCork();
   }
 
   @Override
   public void abort() {
-    if (isMux) {
-      leaveMux();
-    } else {
-      channel.close();
-    }
-  }
-
-  private void leaveMux() {
-    if (!hasInputEnded()) {
-      markInputEnded();
-      onClosed();
-    }
+    channel.close();
   }
 
   /** Formats an address like Redis. Unix socket clients have the socket's path and no port. */

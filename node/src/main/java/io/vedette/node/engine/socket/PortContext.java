@@ -2,7 +2,6 @@ package io.vedette.node.engine.socket;
 
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.transport.SocketNames;
-import io.vedette.transport.mux.MuxPorts;
 
 /**
  * The parser, batch pool and settings shared by the connections of one port. Confined to their
@@ -16,11 +15,8 @@ class PortContext {
   private BatchPool batches;
   private final PortSettings settings;
 
-  private final MuxPorts muxPorts;
-
-  PortContext(PortSettings settings, MuxPorts muxPorts) {
+  PortContext(PortSettings settings) {
     this.settings = settings;
-    this.muxPorts = muxPorts;
   }
 
   long wallMs() {
@@ -29,10 +25,6 @@ class PortContext {
 
   long newConnectionId() {
     return SocketNames.newId();
-  }
-
-  MuxPorts muxPorts() {
-    return muxPorts;
   }
 
   RequestParser parser() {

@@ -13,7 +13,6 @@ import io.vedette.transport.FileDescriptorBudget.Peers;
 import io.vedette.transport.KeepAliveScheduler;
 import io.vedette.transport.ReceiveBuffers;
 import io.vedette.transport.Transport;
-import io.vedette.transport.mux.MuxPorts;
 import io.vedette.transport.tls.Tls;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -37,9 +36,6 @@ public final class ShardPort {
   private final ListeningSockets sockets;
   private final ListeningSockets tlsSockets;
 
-  /** The number by which streams of multiplexed connections address this port. */
-  private int muxPort;
-
   /** Null unless the port listens on a Unix domain socket. */
   private Channel unixSocket;
 
@@ -47,17 +43,11 @@ public final class ShardPort {
    * Creates a port that does not listen yet.
    *
    * @param loop the shard's event loop
-   * @param muxPorts the multiplexed ports of that loop
    * @param backlog {@code tcp-backlog}
    */
   public ShardPort(
-      PortSettings settings,
-      Transport transport,
-      EventLoop loop,
-      MuxPorts muxPorts,
-      ShardInbox shard,
-      int backlog) {
-    this.portContext = new PortContext(settings, muxPorts);
+      PortSettings settings, Transport transport, EventLoop loop, ShardInbox shard, int backlog) {
+    this.portContext = new PortContext(settings);
     this.transport = transport;
     this.loop = loop;
     this.shard = shard;
@@ -106,18 +96,7 @@ public final class ShardPort {
 
   /** Like {@link #listen(List, int)}, but returns at once. Pass the result to {@link #await}. */
   public Future<Void> startListening(List<BindAddress> addresses, int number) {
-    return onLoop(
-        () -> {
-          sockets.listen(addresses, number);
-          portContext.muxPorts().close(muxPort);
-          muxPort = number;
-          portContext.muxPorts().open(muxPort, this::acceptStream);
-        });
-  }
-
-  private void acceptStream(Channel muxStream) {
-    muxStream.config().setWriteBufferWaterMark(REPLY_LIMITS);
-    muxStream.pipeline().addLast(new ClientConnection(portContext, shard));
+    return onLoop(() -> sockets.listen(addresses, number));
   }
 
   /** Like {@link #listen(List, int)}, but for {@code tls-port}. */
@@ -179,7 +158,6 @@ public final class ShardPort {
   public void close() {
     loop.execute(
         () -> {
-          portContext.muxPorts().close(muxPort);
           sockets.close();
           tlsSockets.close();
           if (unixSocket != null) {

@@ -29,6 +29,7 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.store.command.ClientSocket;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.SnapshotLoader;
+import io.vedette.transport.Dialer;
 import io.vedette.transport.RequestCoalescing;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -52,12 +53,11 @@ public final class ReplicationPortAdapter implements ReplicationPort {
   /**
    * @param synced called when this replica has all that its master had when the link was opened
    */
-  ReplicationPortAdapter(
-      ShardCopyContext copy, Path directory, MasterLink.Sockets sockets, Runnable synced) {
+  ReplicationPortAdapter(ShardCopyContext copy, Path directory, Dialer dialer, Runnable synced) {
     this.directory = directory;
     this.ports = copy.ports();
     this.clock = copy.clock();
-    this.links = links(copy, sockets, ReplicationMessage.FromMaster::new);
+    this.links = links(copy, dialer, ReplicationMessage.FromMaster::new);
     this.synced = synced;
     this.fullResync =
         copy.background()
@@ -73,11 +73,9 @@ public final class ReplicationPortAdapter implements ReplicationPort {
    * @param toMessage wraps each event of a link in a message to the shard
    */
   public static MasterLink.Environment links(
-      ShardCopyContext copy,
-      MasterLink.Sockets sockets,
-      Function<LinkEvent, SubsystemMessage> toMessage) {
+      ShardCopyContext copy, Dialer dialer, Function<LinkEvent, SubsystemMessage> toMessage) {
     return new MasterLink.Environment(
-        sockets,
+        dialer,
         event -> copy.ports().inbox().tell(toMessage.apply(event)),
         () -> target(copy.settings().config()),
         () -> copy.settings().get(ReplicationDirectives.BIND_SOURCE_ADDR));

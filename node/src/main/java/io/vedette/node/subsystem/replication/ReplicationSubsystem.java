@@ -19,13 +19,13 @@ import io.vedette.node.subsystem.replication.common.ReplicationListener;
 import io.vedette.node.subsystem.replication.common.ReplicationMessage;
 import io.vedette.node.subsystem.replication.common.ReplicationPort;
 import io.vedette.node.subsystem.replication.common.ReplicationSettings;
-import io.vedette.node.subsystem.replication.replica.MasterLink;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Session;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
+import io.vedette.transport.Dialer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,7 +63,7 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
       ShardCopyContext copy,
       CopyDescriptor descriptor,
       CommandObserver observer,
-      MasterLink.Sockets sockets,
+      Dialer dialer,
       Optional<ReplicationPort> port) {
     this.copy = copy;
     this.descriptor = descriptor;
@@ -88,7 +88,7 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
             port.orElseGet(
                 () ->
                     new ReplicationPortAdapter(
-                        copy, descriptor.directory(), sockets, () -> synced.run())),
+                        copy, descriptor.directory(), dialer, () -> synced.run())),
             copy.random());
     replication.addListener(this);
     copy.clients().onLeave(session -> replication.disconnected(session.id()));

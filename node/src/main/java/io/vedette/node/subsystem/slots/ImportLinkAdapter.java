@@ -15,6 +15,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotMove;
+import io.vedette.transport.Dialer;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +30,7 @@ final class ImportLinkAdapter implements SlotImportContext {
   private final ShardCopyContext copy;
   private final Replication replication;
   private final SnapshotMemory memory;
-  private final MasterLink.Sockets sockets;
+  private final Dialer dialer;
   private final Optional<MasterConnector> connector;
   private final SlotMigrationState moving;
   private final BackgroundScheduler.Job job;
@@ -39,14 +40,14 @@ final class ImportLinkAdapter implements SlotImportContext {
       ShardCopyContext copy,
       Replication replication,
       SnapshotMemory memory,
-      MasterLink.Sockets sockets,
+      Dialer dialer,
       Optional<MasterConnector> connector,
       SlotMigrationState moving,
       BackgroundScheduler.Job job) {
     this.copy = copy;
     this.replication = replication;
     this.memory = memory;
-    this.sockets = sockets;
+    this.dialer = dialer;
     this.connector = connector;
     this.moving = moving;
     this.job = job;
@@ -74,7 +75,7 @@ final class ImportLinkAdapter implements SlotImportContext {
 
   private ChildActorsAdapter.Child<MasterLink.Message> spawn(MasterTarget target, String name) {
     MasterLink.Environment environment =
-        ReplicationPortAdapter.links(copy, sockets, ImportLinkEvent::new);
+        ReplicationPortAdapter.links(copy, dialer, ImportLinkEvent::new);
     return copy.ports()
         .children()
         .spawn(MasterLink.create(environment, target), name, DispatcherSelector.sameAsParent());

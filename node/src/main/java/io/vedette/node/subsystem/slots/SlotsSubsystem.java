@@ -23,7 +23,6 @@ import io.vedette.node.subsystem.pubsub.PubSub;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.master.SourcePersistence;
 import io.vedette.node.subsystem.replication.replica.MasterConnector;
-import io.vedette.node.subsystem.replication.replica.MasterLink;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -31,6 +30,7 @@ import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.command.ClientKind;
+import io.vedette.transport.Dialer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
 
   private final ShardCopyContext copy;
   private final ControlSubsystem control;
-  private final MasterLink.Sockets sockets;
+  private final Dialer dialer;
   private final Optional<MasterConnector> connector;
   private final CommandPath commandPath;
   private final CopyMembership membership;
@@ -94,12 +94,12 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
       PubSub pubSub,
       CommandRecorder recorder,
       MaxMemoryEnforcer memory,
-      MasterLink.Sockets sockets,
+      Dialer dialer,
       Optional<MasterConnector> connector,
       CommandPath commandPath) {
     this.copy = copy;
     this.control = control;
-    this.sockets = sockets;
+    this.dialer = dialer;
     this.connector = connector;
     this.commandPath = commandPath;
     this.membership = membership;
@@ -305,7 +305,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
             copy,
             replication,
             memory,
-            sockets,
+            dialer,
             connector,
             migrationState,
             copy.background().newJob(BackgroundScheduler.Kind.SLOT_IMPORT, this::importSlice)),

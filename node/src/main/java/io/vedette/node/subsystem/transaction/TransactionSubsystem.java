@@ -14,7 +14,6 @@ import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationDirectives;
 import io.vedette.node.subsystem.replication.common.HandshakeSettings;
-import io.vedette.node.subsystem.replication.replica.MasterLink;
 import io.vedette.node.subsystem.transaction.common.OperationRunner;
 import io.vedette.node.subsystem.transaction.common.ProxyResults;
 import io.vedette.node.subsystem.transaction.common.TransactionContext;
@@ -53,6 +52,7 @@ import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.transaction.CommitRecords;
 import io.vedette.store.transaction.Lock;
+import io.vedette.transport.Dialer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -189,12 +189,9 @@ public final class TransactionSubsystem implements Subsystem {
   }
 
   /** Returns the connector that reaches the masters of other shards over the network. */
-  public static PeerConnector connector(
-      ShardCopyContext copy, MasterLink.Sockets sockets, Replication replication) {
+  public static PeerConnector connector(ShardCopyContext copy, Dialer dialer) {
     return new PeerConnectorAdapter(
-        sockets,
-        () -> handshake(replication).login(),
-        () -> copy.settings().get(ReplicationDirectives.BIND_SOURCE_ADDR));
+        dialer, () -> copy.settings().get(ReplicationDirectives.BIND_SOURCE_ADDR));
   }
 
   private static HandshakeSettings handshake(Replication replication) {

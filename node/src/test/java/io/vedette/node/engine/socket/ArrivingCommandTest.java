@@ -11,7 +11,6 @@ import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.engine.runtime.ShardMessage;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.runtime.memory.MemoryLedger;
-import io.vedette.transport.mux.MuxPorts;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -25,8 +24,7 @@ class ArrivingCommandTest {
 
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final Queue<ShardMessage> shard = new ArrayDeque<>();
-  private final PortContext port =
-      new PortContext(new PortSettings(MemoryLedger.ofProcess()), new MuxPorts());
+  private final PortContext port = new PortContext(new PortSettings(MemoryLedger.ofProcess()));
   private EmbeddedChannel channel;
   private EmbeddedChannel operator;
 

@@ -13,7 +13,6 @@ import io.vedette.node.engine.client.ConnectionOwner;
 import io.vedette.node.engine.runtime.ShardMessage;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.ClientSocket;
-import io.vedette.transport.mux.MuxPorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,8 +33,7 @@ class ClientConnectionTest {
     PortSettings settings = new PortSettings(MemoryLedger.ofProcess());
     settings.passwordRequired = () -> true;
     channel =
-        new EmbeddedChannel(
-            new ClientConnection(new PortContext(settings, new MuxPorts()), shard.getRef()::tell));
+        new EmbeddedChannel(new ClientConnection(new PortContext(settings), shard.getRef()::tell));
     runShard();
   }
 

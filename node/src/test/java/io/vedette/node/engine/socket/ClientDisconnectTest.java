@@ -13,7 +13,6 @@ import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.engine.runtime.ShardMessage;
 import io.vedette.runtime.memory.MemoryLedger;
-import io.vedette.transport.mux.MuxPorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +24,7 @@ class ClientDisconnectTest {
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final TestInbox<ShardMessage> shard = TestInbox.create();
   private final PortSettings settings = new PortSettings(MemoryLedger.ofProcess());
-  private final PortContext port = new PortContext(settings, new MuxPorts());
+  private final PortContext port = new PortContext(settings);
   private EmbeddedChannel channel;
   private EmbeddedChannel other;
 

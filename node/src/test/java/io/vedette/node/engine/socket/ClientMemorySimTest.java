@@ -19,7 +19,6 @@ import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.Session;
 import io.vedette.testkit.Seeds;
-import io.vedette.transport.mux.MuxPorts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -50,7 +49,7 @@ class ClientMemorySimTest {
   private final MemoryLedger ledger = new MemoryLedger(budgets);
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
   private final Queue<ShardMessage> inbox = new ArrayDeque<>();
-  private final PortContext port = new PortContext(new PortSettings(ledger), new MuxPorts());
+  private final PortContext port = new PortContext(new PortSettings(ledger));
   private final List<Client> clients = new ArrayList<>();
 
   ClientMemorySimTest() {

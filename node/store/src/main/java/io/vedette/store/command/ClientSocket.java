@@ -3,7 +3,6 @@ package io.vedette.store.command;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
-import java.util.Optional;
 
 /** The operations that command execution may perform on a client's socket. Shard's thread only. */
 public interface ClientSocket {
@@ -70,15 +69,6 @@ public interface ClientSocket {
   /** Returns the socket's file descriptor; -1 if there is none. */
   default int fileDescriptor() {
     return -1;
-  }
-
-  /**
-   * Converts the socket to a multiplexed connection to other copies. This copy still ends its own
-   * use of the socket with {@link #close}. Returns the reply for the peer; empty if the socket is
-   * not converted.
-   */
-  default Optional<String> upgradeToMux() {
-    return Optional.empty();
   }
 
   /** Closes the connection after pending output has been sent. */

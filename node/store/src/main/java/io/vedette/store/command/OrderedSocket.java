@@ -6,7 +6,6 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.memory.MemoryLedger;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Optional;
 
 /**
  * A client socket on which replies can be held back until the writes that they reflect are durable.
@@ -168,11 +167,6 @@ public final class OrderedSocket implements ClientSocket {
   @Override
   public int fileDescriptor() {
     return connection.fileDescriptor();
-  }
-
-  @Override
-  public Optional<String> upgradeToMux() {
-    return connection.upgradeToMux();
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.vedette.node.engine.socket;
 import io.netty.channel.ChannelHandler;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.engine.runtime.ShardInbox;
-import io.vedette.transport.mux.MuxPorts;
 
 /** Creates the package-private {@link ClientConnection} for the cluster simulation. */
 public final class ClientConnectionAccess {
@@ -14,7 +13,7 @@ public final class ClientConnectionAccess {
       PortSettings settings, ShardClock clock, long id, ShardInbox shard) {
     BatchPool pool = new BatchPool();
     PortContext port =
-        new PortContext(settings, new MuxPorts()) {
+        new PortContext(settings) {
           @Override
           long wallMs() {
             return clock.wallMs();

@@ -9,9 +9,9 @@ import io.vedette.tests.simulation.world.SimChannel;
 import io.vedette.tests.simulation.world.SimEventLoop;
 import io.vedette.tests.simulation.world.SimProcess;
 import io.vedette.tests.simulation.world.SimSocket;
+import io.vedette.transport.Dialer;
+import io.vedette.transport.OutboundHandler;
 import io.vedette.transport.Transport;
-import io.vedette.transport.mux.Dialer;
-import io.vedette.transport.mux.OutboundHandler;
 
 /** Runs the package-private {@link ProxyLoop} and its handlers in a simulated process. */
 public final class ProxyLoopAccess {

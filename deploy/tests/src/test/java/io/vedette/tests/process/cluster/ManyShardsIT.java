@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.local.ClusterStateFile.Running;
-import io.vedette.tests.process.Muxes;
 import io.vedette.tests.process.Servers;
 import io.vedette.tests.process.SteadyWriter;
 import io.vedette.tests.process.TestDeployment;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Tests nodes with enough shard copies that proxy and replica connections are multiplexed. */
+/** Tests nodes that host several shard copies on each event loop. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ManyShardsIT {
   private static final int SHARDS = 6;
@@ -38,11 +37,7 @@ class ManyShardsIT {
     // A killed node is detected at once, so long timeouts can prevent false failovers.
     cluster =
         TestDeployment.embedSmall(
-            "many-shards",
-            SHARDS,
-            "trunk-min-copies=4",
-            "confirm-writes=replica",
-            "down-after-milliseconds=5000");
+            "many-shards", SHARDS, "confirm-writes=replica", "down-after-milliseconds=5000");
   }
 
   @AfterAll
@@ -52,18 +47,11 @@ class ManyShardsIT {
     }
   }
 
-  private static void awaitMuxes() {
-    for (int shard = 0; shard < SHARDS; shard++) {
-      Muxes.awaitInUse(cluster, shard);
-    }
-  }
-
   @Test
   @Order(1)
   void largeValuesRoundTripThroughTheProxy() throws IOException {
     try (RespClient client = cluster.connect()) {
       client.require("DBSIZE");
-      awaitMuxes();
       String value = "0123456789".repeat(500_000);
       for (String key : List.of(FIRST, THIRD)) {
         client.require("SET", key, key + value);
@@ -142,6 +130,5 @@ class ManyShardsIT {
         assertThat(client.call("GET", key)).isEqualTo(new Reply.Text(key));
       }
     }
-    awaitMuxes();
   }
 }

@@ -181,10 +181,11 @@ class MixedReleasesIT {
   private static List<String> up(Path dir) {
     List<String> command = new ArrayList<>(List.of("up", "--dir", dir.toString(), "--port"));
     command.add(Integer.toString(Servers.ports(1)));
-    // So many shards that a proxy of this release multiplexes its connections.
+    // So many shards that a proxy of the earlier release sends VEDETTE TRUNK.
     command.addAll(
         List.of("--nodes", "2", "--replicas", "1", "--shards", Integer.toString(SHARDS)));
-    command.addAll(List.of("--set", "appendonly=yes"));
+    // Nodes of the earlier release then send it too, and this release must load the directive.
+    command.addAll(List.of("--set", "appendonly=yes", "--set", "trunk-min-copies=4"));
     return command;
   }
 

@@ -26,7 +26,6 @@ import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.report.DrillOptions;
 import io.vedette.drill.report.DrillReport;
 import io.vedette.drill.report.DrillText;
-import io.vedette.tests.process.Muxes;
 import io.vedette.tests.process.Servers;
 import io.vedette.tests.process.SteadyWriter;
 import io.vedette.tests.process.TestDeployment;
@@ -65,7 +64,6 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SecuredClusterIT {
-  /** Enough shards for connections to be multiplexed. */
   private static final int SHARDS = 4;
 
   private static final Path DIRECTORY = TestDirectory.of("closed-certificates");
@@ -84,7 +82,6 @@ class SecuredClusterIT {
         TestDeployment.startSmall(
             "closed-cluster",
             SHARDS,
-            "trunk-min-copies=" + SHARDS,
             "port=0",
             "tls-cert-file=" + HOST.resolve("host.crt"),
             "tls-key-file=" + HOST.resolve("host.key"),
@@ -361,7 +358,6 @@ class SecuredClusterIT {
         RespClient.connect(replica.member().address(), TIMEOUT_MS, cluster.state().access())) {
       assertThat(copy.call("GET", key)).isEqualTo(new Reply.Text("value"));
     }
-    Muxes.awaitInUse(cluster, 0);
     Path backup = DIRECTORY.resolve("backup");
     String dir = cluster.cluster().dir().toString();
     assertThat(VedetteCommand.execute("backup", backup.toString(), "--dir", dir)).isZero();

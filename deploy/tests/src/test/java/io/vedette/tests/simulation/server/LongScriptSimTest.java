@@ -107,6 +107,24 @@ class LongScriptSimTest {
     assertThat(cluster.shardOf(KEY).epoch()).isEqualTo(before.epoch());
   }
 
+  /** Release 0.10 opens connections with this command, and continues after any one-line error. */
+  @Test
+  void anUnknownInternalCommandIsRefusedAtOnceAndKeepsTheConnection() {
+    bystanders.stop();
+    Endpoint endpoint = before.masterCopy().endpoint();
+    new SimRespConnection(host, endpoint).send(List.of(eval(LOOP)), _ -> {});
+    scheduler.runFor(500);
+    master.configure("requirepass", "secret");
+    List<String> trunk = List.of("VEDETTE", "TRUNK");
+
+    new SimRespConnection(host, endpoint)
+        .send(List.of(trunk, List.of("AUTH", "secret"), trunk), replies::addAll);
+    scheduler.runFor(500);
+
+    Reply refusal = new Reply.Failure("ERR unknown subcommand 'TRUNK'. Try VEDETTE HELP.");
+    assertThat(replies).containsExactly(refusal, new Reply.Text("OK"), refusal);
+  }
+
   @Test
   void aPauseOfTheProcessDoesNotCountAsScriptTime() {
     bystanders.stop();

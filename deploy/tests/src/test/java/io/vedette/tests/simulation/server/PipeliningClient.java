@@ -15,7 +15,7 @@ import io.vedette.tests.simulation.world.ReplyReader;
 import io.vedette.tests.simulation.world.SimChannel;
 import io.vedette.tests.simulation.world.SimEventLoop;
 import io.vedette.tests.simulation.world.SimProcess;
-import io.vedette.transport.mux.OutboundHandler;
+import io.vedette.transport.OutboundHandler;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

@@ -27,20 +27,18 @@ import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.process.PeriodicTask;
+import io.vedette.transport.Dialer;
 import io.vedette.transport.FileDescriptorBudget;
 import io.vedette.transport.KeepAliveScheduler;
+import io.vedette.transport.OutboundHandler;
 import io.vedette.transport.RequestCoalescing;
 import io.vedette.transport.SocketHandoffChannel;
 import io.vedette.transport.Transport;
-import io.vedette.transport.mux.Dialer;
-import io.vedette.transport.mux.MuxPorts;
-import io.vedette.transport.mux.OutboundHandler;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -471,12 +469,8 @@ class ProxyLoop implements ProxyCore.Shell {
 
   @Override
   public UpstreamSocket connect(SocketOwner upstream) {
-    // Nodes accept multiplexed connections only if the database has enough shards.
-    boolean mayShare =
-        upstream.sharesSockets()
-            && core.routing().topology().shards().size() >= MuxPorts.MIN_COPIES;
     UpstreamChannelHandler connection = new UpstreamChannelHandler(this, upstream);
-    connection.dial(mayShare ? handshake.muxLogin() : Optional.empty());
+    connection.dial();
     return connection;
   }
 

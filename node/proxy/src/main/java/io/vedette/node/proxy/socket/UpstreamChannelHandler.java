@@ -14,13 +14,12 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.ReplyScanner;
 import io.vedette.runtime.memory.MemoryKind;
+import io.vedette.transport.Dialer;
+import io.vedette.transport.OutboundHandler;
 import io.vedette.transport.PagesBuf;
 import io.vedette.transport.ReceiveBuffers;
-import io.vedette.transport.mux.Dialer;
-import io.vedette.transport.mux.OutboundHandler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,10 +75,9 @@ final class UpstreamChannelHandler extends ChannelInboundHandlerAdapter
     this.target = upstream.target();
   }
 
-  /** Begins to connect; see {@link Dialer.Call#muxLogin}. */
-  void dial(Optional<byte[]> muxLogin) {
+  void dial() {
     int timeoutMs = (int) ShardConnection.CONNECT_TIMEOUT_MS;
-    closeConnection = loop.dial(new Dialer.Call(target.endpoint(), timeoutMs, "", muxLogin), this);
+    closeConnection = loop.dial(new Dialer.Call(target.endpoint(), timeoutMs, ""), this);
   }
 
   @Override

@@ -88,11 +88,6 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   }
 
   @Override
-  public boolean sharesSockets() {
-    return true;
-  }
-
-  @Override
   public int protocol() {
     return protocol;
   }

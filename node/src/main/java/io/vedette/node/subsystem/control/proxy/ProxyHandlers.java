@@ -12,7 +12,6 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.ProxySocket;
-import java.util.Optional;
 
 /**
  * Implements the internal commands with which a proxy performs its handshake with a master and
@@ -46,7 +45,6 @@ public final class ProxyHandlers {
       ShardClock clock) {
     ProxyHandlers handlers = new ProxyHandlers(control, replication, subscribers, silentProxies);
     commands.register("vedette|proxy", handlers::handleHandshake);
-    commands.register("vedette|trunk", ProxyHandlers::becomeMux);
     commands.register("vedette|await", new AwaitCommand(waits, clock)::await);
     commands.register("vedette|block", ProxyHandlers::allowNextToBlock);
     commands.register("vedette|unblock", x -> handlers.endWait(x, waits));
@@ -87,12 +85,6 @@ public final class ProxyHandlers {
     return epoch < control.epoch()
         && subscribers.isReplayPendingSince(epoch)
         && ProxyCommands.subscriptionClientName(x.text(2)).equals(x.session().name());
-  }
-
-  private static void becomeMux(Execution x) {
-    Optional<String> offer = x.session().socket().upgradeToMux();
-    x.session().closeAfterReply(offer.isPresent());
-    x.reply().simple(offer.orElse("NO"));
   }
 
   static CommandError stale(String reason) {

@@ -33,7 +33,7 @@ public record HandshakeSettings(
     DatabaseCheck database) {
 
   /** Returns the AUTH command; empty if there is no password. */
-  public byte[] login() {
+  private byte[] login() {
     if (password.isEmpty()) {
       return new byte[0];
     }

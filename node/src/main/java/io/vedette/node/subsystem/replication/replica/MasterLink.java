@@ -13,11 +13,9 @@ import io.vedette.node.subsystem.replication.common.PersistenceReport;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;
+import io.vedette.transport.Dialer;
 import io.vedette.transport.SocketNames;
-import io.vedette.transport.mux.Dialer;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -71,21 +69,13 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   public record Closed(String reason) implements Message {}
 
   /**
-   * How a copy opens its sockets.
-   *
-   * @param dialer the dialer of the event loop that serves the copy's port
-   * @param prefersMux whether that loop has so many links that they should use multiplexed
-   *     connections
-   */
-  public record Sockets(Dialer dialer, BooleanSupplier prefersMux) {}
-
-  /**
    * What a copy's links need from the copy, including the receiver of their events.
    *
+   * @param dialer the dialer of the event loop that serves the copy's port
    * @param source supplies the local address to connect from; empty for any
    */
   public record Environment(
-      Sockets sockets,
+      Dialer dialer,
       Consumer<LinkEvent> shard,
       Supplier<MasterInput.SnapshotTarget> targets,
       Supplier<String> source) {}
@@ -136,16 +126,9 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
 
   private void startConnecting() {
     core.start();
-    Sockets sockets = environment.sockets;
-    Optional<byte[]> muxLogin =
-        sockets.prefersMux.getAsBoolean()
-            ? Optional.of(target.settings().login())
-            : Optional.empty();
     closeConnection =
-        sockets.dialer.dial(
-            new Dialer.Call(
-                target.master(), CONNECT_TIMEOUT_MS, environment.source.get(), muxLogin),
-            socket);
+        environment.dialer.dial(
+            new Dialer.Call(target.master(), CONNECT_TIMEOUT_MS, environment.source.get()), socket);
   }
 
   @Override

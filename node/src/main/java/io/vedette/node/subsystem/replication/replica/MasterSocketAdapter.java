@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.vedette.transport.mux.OutboundHandler;
+import io.vedette.transport.OutboundHandler;
 import java.util.ArrayDeque;
 
 /**

@@ -5,35 +5,27 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.vedette.node.subsystem.replication.replica.MasterLink;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.transport.mux.Dialer;
-import io.vedette.transport.mux.OutboundHandler;
+import io.vedette.transport.Dialer;
+import io.vedette.transport.OutboundHandler;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
  * Connects to other masters over sockets of the shard's event loop, as replication links do.
  *
- * @param login supplies the AUTH command, or no bytes
  * @param source supplies the local address to connect from; empty for any
  */
-public record PeerConnectorAdapter(
-    MasterLink.Sockets sockets, Supplier<byte[]> login, Supplier<String> source)
+public record PeerConnectorAdapter(Dialer dialer, Supplier<String> source)
     implements PeerConnector {
   private static final int CONNECT_TIMEOUT_MS = 1_000;
 
   @Override
   public Connection connect(Endpoint to, Listener listener) {
-    Optional<byte[]> muxLogin =
-        sockets.prefersMux().getAsBoolean() ? Optional.of(login.get()) : Optional.empty();
     Socket socket = new Socket(listener);
     socket.closeConnection =
-        sockets
-            .dialer()
-            .dial(new Dialer.Call(to, CONNECT_TIMEOUT_MS, source.get(), muxLogin), socket);
+        dialer.dial(new Dialer.Call(to, CONNECT_TIMEOUT_MS, source.get()), socket);
     return socket;
   }
 

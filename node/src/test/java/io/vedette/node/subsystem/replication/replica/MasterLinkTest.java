@@ -150,11 +150,7 @@ class MasterLinkTest {
             "", password, 1, "", "run", "", 0, Optional.empty(), "", DatabaseCheck.NONE);
     return kit.spawn(
         MasterLink.create(
-            new MasterLink.Environment(
-                new MasterLink.Sockets(loops.dialer(0), () -> false),
-                shard.getRef()::tell,
-                targets,
-                () -> ""),
+            new MasterLink.Environment(loops.dialer(0), shard.getRef()::tell, targets, () -> ""),
             new MasterTarget(NUMBER, master, settings, "1".repeat(40), 1, false, 60_000)),
         "link",
         DispatcherSelector.fromConfig(LoopDispatchers.name(0)));

@@ -20,11 +20,6 @@ public interface SocketOwner {
     return true;
   }
 
-  /** Whether the connection may be multiplexed with those to other shards. */
-  default boolean sharesSockets() {
-    return false;
-  }
-
   /**
    * Whether {@link #onReply} gets the input after the handshake as it arrives, instead of whole
    * replies.

@@ -1,6 +1,5 @@
 package io.vedette.node.proxy.upstream.link;
 
-import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.Refusal;
@@ -64,14 +63,6 @@ public final class UpstreamHandshake {
             "cannot log in to "
                 + shards
                 + "; set its 'masterauth' to the nodes' password, and restart it");
-  }
-
-  /** Returns the login for a multiplexed connection; empty if the shards do not support one. */
-  public Optional<byte[]> muxLogin() {
-    String password = masterAuth.get();
-    return toVedette
-        ? Optional.of(password.isEmpty() ? new byte[0] : CommandText.of("AUTH", password))
-        : Optional.empty();
   }
 
   /** Writes the login commands, which any copy accepts; returns their number. */

@@ -1,4 +1,4 @@
-package io.vedette.transport.mux;
+package io.vedette.transport;
 
 import io.netty.channel.ChannelHandler;
 import io.vedette.offheap.PagedBytes;
