@@ -65,7 +65,9 @@
     <spring-integration.version>7.0.2</spring-integration.version>
     <google-java-format.version>1.34.1</google-java-format.version>
     <!-- On busy cores, the C2 compiler takes more time than it saves, even in the simulations. Test JVMs share a
-         directory, so jqwik keeps no file. Lettuce supports only Netty's older native transports. -->
+         directory, so jqwik keeps no file. Lettuce supports only Netty's older native transports. A test that hangs
+         in a socket cannot be interrupted, so it fails from another thread. In the other mode, JUnit fails a class if its
+         timer takes 5 s to stop. A busy machine can exceed that, and Akka's default timeouts. -->
     <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseCompactObjectHeaders
       -XX:+UseSerialGC ${test.jvm.huge-pages} -Xms600m -Xmn300m -Xmx1g -Xss8m
       --sun-misc-unsafe-memory-access=allow
@@ -74,6 +76,9 @@
       --enable-native-access=ALL-UNNAMED
       ${compiler.exports}
       -Djqwik.reporting.onlyfailures=true -Djqwik.database=
+      -Djunit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD
+      -Dakka.actor.testkit.typed.default-timeout=60s -Dakka.actor.testkit.typed.single-expect-default=60s
+      -Dakka.actor.testkit.typed.system-shutdown-default=60s
       -Dio.lettuce.core.epoll=false -Dio.lettuce.core.iouring=false
       "-Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/deploy/rules/logback-test.xml"</test.jvm.flags>
     <test.jvm.huge-pages/>

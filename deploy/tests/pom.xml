@@ -83,7 +83,6 @@
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <junit.jupiter.execution.timeout.default>10m</junit.jupiter.execution.timeout.default>
-            <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
           </systemPropertyVariables>
           <environmentVariables>
             <LC_ALL>C.UTF-8</LC_ALL>

@@ -52,9 +52,9 @@ final class SuiteWorker implements AutoCloseable {
     options.add(selection.seedOption());
     // The launcher has just built the jars, and the sources may be edited during the run.
     options.add("-Dtest.jars.current=true");
-    // A test that hangs in a socket cannot be interrupted, so it fails from another thread.
+
     options.add("-Djunit.jupiter.execution.timeout.default=10m");
-    options.add("-Djunit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD");
+
     TestPackages.find().ifPresent(it -> options.add("-Dvedette.home=" + it.installed()));
     return options;
   }

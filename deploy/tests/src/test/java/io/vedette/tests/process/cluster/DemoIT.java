@@ -22,7 +22,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("all members share one process, so other tests can starve them into a failover")
 class DemoIT {
   private static final String PASSWORD = "secret";
 
@@ -101,7 +103,8 @@ class DemoIT {
           .atMost(WAIT_TIMEOUT)
           .until(() -> Files.readString(sentinelLog).indexOf("-tilt", (int) logBytes) >= 0);
       fault(port, "await-ready");
-      assertThat(sentinelLog).content().doesNotContain("+odown", "+switch-master");
+      assertThat(Files.readString(sentinelLog).substring((int) logBytes))
+          .doesNotContain("+odown", "+switch-master");
       assertThat(fault(port, "isolate", "master", "--key", "a&b")).isEqualTo(master);
 
       fault(port, "drop-next-reply");
