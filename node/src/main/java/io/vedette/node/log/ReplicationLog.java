@@ -58,8 +58,6 @@ public final class ReplicationLog {
 
   private boolean inTransaction;
 
-  private long writeCount;
-
   /** See {@link #beginGroup}. */
   private enum Group {
     NONE,
@@ -188,15 +186,6 @@ public final class ReplicationLog {
       select(inDatabase);
     }
     appendRaw(bytes, from, length);
-  }
-
-  /** Counts a command that has written, however many entries it has appended. */
-  public void countWrite() {
-    writeCount++;
-  }
-
-  public long writeCount() {
-    return writeCount;
   }
 
   /** Appends more bytes of the write that {@link #append} began. */

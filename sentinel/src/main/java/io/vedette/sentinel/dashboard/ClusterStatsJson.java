@@ -16,8 +16,6 @@ import java.util.stream.Collectors;
 
 /** Builds the JSON description of the cluster for the dashboard. */
 public final class ClusterStatsJson {
-  /** A master holds back up to this much of the stream from a replica that it does not need. */
-  private static final long MAX_BATCH_BYTES = 32 * 1024;
 
   private final SentinelViews views;
   private final Map<String, List<Traffic>> trafficByShard;
@@ -98,13 +96,7 @@ public final class ClusterStatsJson {
     json.put("down", copy.down());
     json.put("trouble", problemReason);
     json.put("offset", offset(copy));
-    long lagBytes = Math.max(0, offset(master) - offset(copy));
-    boolean isCaughtUp =
-        master
-            .report()
-            .filter(it -> it.condition().inSync().caughtUp().contains(copy.node()))
-            .isPresent();
-    json.put("lag", isCaughtUp && lagBytes <= MAX_BATCH_BYTES ? 0 : lagBytes);
+    json.put("lag", Math.max(0, offset(master) - offset(copy)));
     return json;
   }
 

@@ -42,8 +42,8 @@ import java.util.stream.Stream;
  * rounds.
  */
 public final class ClusterSurvey {
-  /** Twice the time for which a master delays a batch of the replication stream. */
-  private static final int BATCH_DELAY_MS = 20;
+  /** Covers the stream that is in flight. A master of release 0.10 delays it by up to 10 ms. */
+  private static final int STREAM_DELAY_MS = 20;
 
   private static final int TIMEOUT_MS = 2000;
   private static final int PROBE_TIMEOUT_MS = 500;
@@ -185,13 +185,13 @@ public final class ClusterSurvey {
         Long.parseLong(shard.get("commands-per-second").text()));
   }
 
-  /** Asks a replica that is behind once more, because its master may have held back a batch. */
+  /** Asks a replica that is behind once more, because the missing bytes may be in flight. */
   private CopyInfo queryReplica(Reply copy, long masterOffsetBytes) {
     CopyInfo replica = queryCopyInfo(copy);
     if (!replica.follows() || replica.offsetBytes() >= masterOffsetBytes) {
       return replica;
     }
-    PollSleep.ms(BATCH_DELAY_MS);
+    PollSleep.ms(STREAM_DELAY_MS);
     return queryCopyInfo(copy);
   }
 

@@ -7,7 +7,6 @@ import io.vedette.tests.simulation.invariant.CacheElections;
 import io.vedette.tests.simulation.invariant.ClusterInvariants;
 import io.vedette.tests.simulation.invariant.HealthInvariants;
 import io.vedette.tests.simulation.server.SimCluster;
-import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.server.SimProxy;
 import io.vedette.tests.simulation.server.SimSentinel;
 import io.vedette.tests.simulation.workload.AppendWorkload;
@@ -84,10 +83,6 @@ final class Simulation {
     scenario = draw.apply(scheduler);
     SimNetwork network = new SimNetwork(scheduler, scenario.maxNetworkLatencyUs());
     cluster = new SimCluster(network, scenario.layout());
-    // Thrifty replication needs the reports. The regression seeds were found without them.
-    if (Math.floorMod(seed, 4) >= 2) {
-      cluster.nodes().forEach(SimNode::enablePersistenceReports);
-    }
     clients = new SimClients(network);
     history = new History(scheduler, key -> cluster.shardOf(key).name());
     appends = new AppendWorkload(scheduler, history, !scenario.probesUnrelatedKeys());

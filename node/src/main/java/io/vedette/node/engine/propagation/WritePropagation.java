@@ -48,7 +48,6 @@ public final class WritePropagation {
       }
       migrationEffects.appendValuesIfNeeded(execution);
     }
-    stream.log().countWrite();
     session.lastWriteOffset(stream.offset());
   }
 

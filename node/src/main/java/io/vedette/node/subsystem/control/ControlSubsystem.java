@@ -503,7 +503,6 @@ public final class ControlSubsystem implements Subsystem {
       }
       announceSubscribers(fence);
     }
-    replication.thrifty().suspend();
     FenceAck ack = control.onFence(fence);
     if (control.isHandingOver()) {
       subscribers.onFenced(ack.epoch());

@@ -111,8 +111,6 @@ public final class CutSubsystem implements Subsystem {
       holds.end(session);
       throw e;
     }
-    // The confirmed offset may need replicas that get the stream in batches.
-    replication.replicas().notifyLinks();
     report(x.reply());
   }
 

@@ -22,7 +22,6 @@ import io.vedette.node.subsystem.replication.master.ReplicaQuorum;
 import io.vedette.node.subsystem.replication.master.ReplicaRequests;
 import io.vedette.node.subsystem.replication.master.ShardPersistence;
 import io.vedette.node.subsystem.replication.master.ShardProgress;
-import io.vedette.node.subsystem.replication.master.ThriftyReplication;
 import io.vedette.node.subsystem.replication.replica.ReleasedData;
 import io.vedette.node.subsystem.replication.replica.ReplicaRole;
 import io.vedette.protocol.psync.MasterEpoch;
@@ -57,7 +56,6 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   private final ReplicaQuorum quorum;
   private final ReplicaRequests requests;
   private final ShardPersistence persistence;
-  private final ThriftyReplication thrifty;
   private final OffsetWaits waits;
   private final ManualFailover failover;
 
@@ -97,8 +95,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     this.persistence = new ShardPersistence(state, replicas, local);
     ShardProgress progress =
         new ShardProgress(state, replicas.offsets(), quorum, persistence, ackGate);
-    this.thrifty = new ThriftyReplication(state, replicas, quorum, port);
-    this.waits = new OffsetWaits(state, replicas, progress, ackGate, thrifty, port);
+    this.waits = new OffsetWaits(state, replicas, progress, ackGate, port);
     this.failover = new ManualFailover(state, replicas, port, this);
     this.replicaRole =
         new ReplicaRole(state, port, replicas, failover, local, keyspace, executor, random);
@@ -112,7 +109,6 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
       case ReplicationMessage.FromMaster from -> replicaRole.onLink(from.event(), nowMs);
       case ReplicationMessage.ReplicaAck ack -> onAck(ack, nowMs);
       case ReplicationMessage.WaitTimedOut _ -> waits.onTimer(nowMs);
-      case ReplicationMessage.BatchDue _ -> thrifty.onTimer();
       case ReplicationMessage.PayloadSent sent -> replicas.onPayloadSent(sent);
       case ReplicationMessage.ReplicaLinkDown down -> replicas.onLinkDown(down);
       case ReplicationMessage.BacklogRead read -> replicas.onBacklog(read.event(), nowMs);
@@ -162,7 +158,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   /** Sends new log bytes to the replicas, and requests acknowledgments if a client waits. */
   public void afterBatch() {
     waits.afterBatch();
-    thrifty.send();
+    replicas.notifyLinks();
   }
 
   /** Does periodic work, such as timeouts and heartbeats to the replicas. */
@@ -172,7 +168,6 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     guards.countGoodReplicas(nowMs);
     quorum.incompleteVoters().tick(nowMs);
     waits.tick(nowMs);
-    thrifty.tick(nowMs);
     failover.tick(nowMs);
     released.tick();
     if (isReplica()) {
@@ -202,10 +197,6 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     return waits;
   }
 
-  public ThriftyReplication thrifty() {
-    return thrifty;
-  }
-
   public AckGate ackGate() {
     return ackGate;
   }
@@ -213,7 +204,6 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   /** Applies the voters of a new topology, which may complete waits. */
   public void setVoters(Voters voters, long nowMs) {
     quorum.follow(voters);
-    thrifty.suspend();
     waits.recheck(nowMs);
   }
 
@@ -361,7 +351,6 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
     }
     guards.countGoodReplicas(nowMs);
     quorum.incompleteVoters().onAck(replicas.progress(ack.sessionId()));
-    thrifty.onAck();
     waits.onAck(ack.offset(), nowMs);
     if (isFirst) {
       waits.onReplicaOnline();

@@ -64,7 +64,6 @@ public final class ReplicationInfo {
     out.count("repl_backlog_first_byte_offset", log.firstOffset() + 1);
     out.count("repl_backlog_histlen", log.offset() - log.firstOffset());
     out.count("replication_epoch", replication.epoch());
-    out.count("batched_replicas", replication.thrifty().batchedReplicas());
   }
 
   private static void masterFields(

@@ -4,7 +4,6 @@ import akka.actor.typed.DispatcherSelector;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.engine.runtime.ChildActorsAdapter;
-import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.engine.runtime.ShardRuntime;
 import io.vedette.node.engine.runtime.SubsystemMessage;
 import io.vedette.node.engine.wait.WaitMessage;
@@ -42,7 +41,6 @@ public final class ReplicationPortAdapter implements ReplicationPort {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
 
   private final ShardRuntime ports;
-  private final ShardClock clock;
   private final MasterLink.Environment links;
   private final Path directory;
   private final Runnable synced;
@@ -56,7 +54,6 @@ public final class ReplicationPortAdapter implements ReplicationPort {
   ReplicationPortAdapter(ShardCopyContext copy, Path directory, Dialer dialer, Runnable synced) {
     this.directory = directory;
     this.ports = copy.ports();
-    this.clock = copy.clock();
     this.links = links(copy, dialer, ReplicationMessage.FromMaster::new);
     this.synced = synced;
     this.fullResync =
@@ -205,11 +202,6 @@ public final class ReplicationPortAdapter implements ReplicationPort {
         actor.tell(new SpillFileActor.Close());
       }
     };
-  }
-
-  @Override
-  public long monotonicNs() {
-    return clock.monotonicNs();
   }
 
   @Override

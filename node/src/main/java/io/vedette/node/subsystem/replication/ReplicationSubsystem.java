@@ -23,7 +23,6 @@ import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.store.command.Commands;
-import io.vedette.store.command.Session;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
 import io.vedette.transport.Dialer;
 import java.util.List;
@@ -41,9 +40,6 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
 
   private static final long SECOND_MS = 1000;
 
-  /** How long a replica asks for the stream without delay after its last reader. */
-  private static final long READERS_MS = 10_000;
-
   private final ShardCopyContext copy;
   private final CopyDescriptor descriptor;
   private final ReplicationSettings own = new ReplicationSettings();
@@ -51,8 +47,6 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
   private final Replication replication;
   private Map<String, Long> countersAtReset = Map.of();
   private Runnable synced = () -> {};
-  private long seenLookups;
-  private long hasReadersUntilMs = Long.MIN_VALUE;
 
   /**
    * Creates the subsystem.
@@ -92,7 +86,10 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
             copy.random());
     replication.addListener(this);
     copy.clients().onLeave(session -> replication.disconnected(session.id()));
-    copy.messages().register(ReplicationMessage.class, this::on);
+    copy.messages()
+        .register(
+            ReplicationMessage.class,
+            message -> replication.on(message, copy.clock().monotonicMs()));
     copy.messages()
         .register(
             WaitMessage.class,
@@ -114,17 +111,6 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
     } else {
       copy.commands().registerLazily(CommandCategory.ADMIN, registration);
     }
-  }
-
-  private void on(ReplicationMessage message) {
-    long before = lookups();
-    replication.on(message, copy.clock().monotonicMs());
-    // The commands of a master's stream are not readers.
-    seenLookups += lookups() - before;
-  }
-
-  private long lookups() {
-    return copy.keyspace().stats().hits() + copy.keyspace().stats().misses();
   }
 
   public Replication replication() {
@@ -215,28 +201,7 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
 
   @Override
   public void tick() {
-    long nowMs = copy.clock().monotonicMs();
-    // A priority only breaks ties, and an eager replica is nearly always ahead.
-    own.acceptsBatches =
-        replication.isReplica()
-            && !checkReaders(nowMs)
-            && own.priority == ReplicationSettings.DEFAULT_PRIORITY;
-    seenLookups = lookups();
-    replication.tick(nowMs);
-  }
-
-  /** Returns whether clients or further replicas have recently used this copy's data. */
-  private boolean checkReaders(long nowMs) {
-    if (lookups() > seenLookups
-        || !replication.replicas().attached().isEmpty()
-        || copy.clients().connections().stream().anyMatch(ReplicationSubsystem::isReader)) {
-      hasReadersUntilMs = nowMs + READERS_MS;
-    }
-    return nowMs < hasReadersUntilMs;
-  }
-
-  private static boolean isReader(Session client) {
-    return !client.subscriptions().isEmpty() || client.isBlocked() || client.tracker() != null;
+    replication.tick(copy.clock().monotonicMs());
   }
 
   @Override

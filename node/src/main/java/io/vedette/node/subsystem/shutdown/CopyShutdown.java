@@ -117,7 +117,6 @@ public final class CopyShutdown {
       return;
     }
     offset = replication.offset();
-    replication.replicas().notifyLinks();
     transitionTo(State.REPLICAS);
     long waitMs = wanted.now() ? 0 : timeoutMs.getAsLong();
     deadlineMs = clock.monotonicMs() + waitMs;

@@ -291,11 +291,6 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
   }
 
   @Override
-  public long monotonicNs() {
-    return world.nowMs * 1_000_000;
-  }
-
-  @Override
   public void tell(WaitMessage message) {
     mailbox.add(message);
     world.after(

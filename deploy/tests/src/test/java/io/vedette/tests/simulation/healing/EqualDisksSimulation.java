@@ -10,7 +10,6 @@ import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.recovery.NumberedWrites;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimClusterLayout;
-import io.vedette.tests.simulation.server.SimNode;
 import io.vedette.tests.simulation.server.SimSentinelSettings;
 import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.world.Scheduler;
@@ -62,7 +61,6 @@ final class EqualDisksSimulation {
   void start() {
     // The start of a rewrite can outlast the default time for which a proxy holds commands.
     cluster.proxies().forEach(proxy -> proxy.setParkTimeoutMs(PARK_TIMEOUT_MS));
-    cluster.nodes().forEach(SimNode::enablePersistenceReports);
     clients.start();
     heal();
     bystanders.start();

@@ -72,7 +72,6 @@ final class CrashRun {
     SimNetwork network = new SimNetwork(scheduler, 500);
     this.restartLayout = layout();
     cluster = new SimCluster(network, layout(options));
-    cluster.nodes().forEach(SimNode::enablePersistenceReports);
     cluster.nodes().forEach(SimNode::useRealSnapshotWriter);
     client = new SimProcess(network, "client");
     client.start();

@@ -303,7 +303,6 @@ class InSyncSimTest {
     directives.addAll(List.of("protected-mode", "no", "lost-writes-max-bytes", "0"));
     cluster =
         new SimCluster(network, new SimClusterLayout(copies, 1, copies - 1, directives, 3_000));
-    cluster.nodes().forEach(SimNode::enablePersistenceReports);
     SimProcess host = new SimProcess(network, "client");
     host.start();
     heal();

@@ -281,7 +281,6 @@ class IncompleteAofSimTest {
         new SimCluster(
             network,
             new SimClusterLayout(3, 1, 2, directives, 3_000, SimSentinelSettings.NEW_CLUSTER));
-    cluster.nodes().forEach(SimNode::enablePersistenceReports);
     host = new SimProcess(network, "client");
     host.start();
     cluster.startAll();

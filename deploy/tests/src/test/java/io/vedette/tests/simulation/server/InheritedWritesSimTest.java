@@ -35,7 +35,6 @@ class InheritedWritesSimTest {
   /** The replica's only acknowledgment is its persistence report, and its new AOF is incomplete. */
   @Test
   void aReplicaThatCrashesAfterItsFullResyncConfirmsAReadThatStaysTrue() {
-    cluster.nodes().forEach(SimNode::enablePersistenceReports);
     host.start();
     cluster.startAll();
     assertThat(cluster.awaitHealthy(TIMEOUT_MS)).isTrue();

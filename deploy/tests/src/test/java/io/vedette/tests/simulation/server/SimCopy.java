@@ -120,8 +120,6 @@ final class SimCopy implements ShardClock, CopyHost {
             false);
     this.context = copy;
     this.parts = new CopyAssembly(copy, environment, adapters);
-    // Simulated clients are too slow for the real threshold.
-    parts.replication().settings().minThriftyAppendsPerSecond = 0;
     this.duties = parts.start();
     node.every(TICK_MS, this::onTickDue);
   }

@@ -96,7 +96,6 @@ public final class SimNode extends SimStatefulProcess {
   private long slowFsyncsEndMs;
   private boolean isDiskHung;
   private boolean mayBlockLoop;
-  private boolean sendsPersistenceReports = Boolean.getBoolean("sim.reports");
   private long diskChangedMs;
   private boolean isTicking = true;
   private long loadDelayMs;
@@ -300,21 +299,9 @@ public final class SimNode extends SimStatefulProcess {
     return () -> disk.restore(backup);
   }
 
-  /**
-   * Lets replicas report their disks to their masters. Most regression seeds were found without
-   * that traffic.
-   */
-  public void enablePersistenceReports() {
-    sendsPersistenceReports = true;
-  }
-
   /** The stalls and flushes that this node's copies have reported. */
   List<Incident> incidents() {
     return incidents;
-  }
-
-  boolean sendsPersistenceReports() {
-    return sendsPersistenceReports;
   }
 
   boolean isDiskHung() {

@@ -64,12 +64,7 @@ final class SimReplicationPort implements ReplicationPort {
 
   @Override
   public void reportToMaster(long appliedOffset, long fsyncedOffset, PersistenceReport report) {
-    if (copy.node().sendsPersistenceReports()) {
-      link.ifPresent(
-          open -> open.tell(new MasterLink.Report(appliedOffset, fsyncedOffset, report)));
-    } else {
-      acknowledgeToMaster(appliedOffset, fsyncedOffset);
-    }
+    link.ifPresent(open -> open.tell(new MasterLink.Report(appliedOffset, fsyncedOffset, report)));
   }
 
   @Override
@@ -129,11 +124,6 @@ final class SimReplicationPort implements ReplicationPort {
         schedule(0, new ReplicationMessage.Spill(sessionId, event));
       }
     };
-  }
-
-  @Override
-  public long monotonicNs() {
-    return copy.monotonicNs();
   }
 
   @Override

@@ -79,7 +79,6 @@ class SlotSourceSimTest {
   })
   void aFailedReplicaOfTheSourceDoesNotBlockTheMigration(String policy, String failure) {
     start(policy);
-    replica.enablePersistenceReports();
     switch (failure) {
       case "killed" -> replica.kill();
       case "frozen" -> replica.freeze();

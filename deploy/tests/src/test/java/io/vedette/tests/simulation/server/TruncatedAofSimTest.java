@@ -95,7 +95,6 @@ class TruncatedAofSimTest {
   }
 
   private void startAndFlush() {
-    cluster.nodes().forEach(SimNode::enablePersistenceReports);
     client.start();
     assertThat(restartAndCount()).isZero();
     call("SET key 1");

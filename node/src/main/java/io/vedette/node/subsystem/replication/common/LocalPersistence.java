@@ -35,14 +35,12 @@ public final class LocalPersistence {
 
   public PersistenceReport report() {
     Mode mode = mode();
-    boolean acceptsBatches = state.settings().acceptsBatches;
     if (mode == Mode.AOF || saver.isEmpty()) {
       return new PersistenceReport(
-          mode, SnapshotSaver.NOTHING, state.disk().writeRefusal() != null, acceptsBatches);
+          mode, SnapshotSaver.NOTHING, state.disk().writeRefusal() != null);
     }
     long savedOffset = saver.get().savedOffset(state.history().id());
-    return new PersistenceReport(
-        mode, savedOffset, !saver.get().lastFailure().isEmpty(), acceptsBatches);
+    return new PersistenceReport(mode, savedOffset, !saver.get().lastFailure().isEmpty());
   }
 
   /** Describes the failure, if the {@link #report} shows one. */

@@ -10,11 +10,8 @@ import java.util.Optional;
  *
  * @param savedOffset the offset that the last snapshot covers; -1 if there is none, and in mode AOF
  * @param isFailing whether the last write to the disk failed
- * @param acceptsBatches whether the master may delay the stream to the replicas that it does not
- *     need
  */
-public record PersistenceReport(
-    Mode mode, long savedOffset, boolean isFailing, boolean acceptsBatches) {
+public record PersistenceReport(Mode mode, long savedOffset, boolean isFailing) {
   /** The files that a copy relies on after a crash. */
   public enum Mode {
     OFF,
@@ -34,11 +31,11 @@ public record PersistenceReport(
   }
 
   private String text() {
-    String status = (isFailing ? "failing" : "ok") + (acceptsBatches ? ":batches" : "");
+    String status = isFailing ? "failing" : "ok";
     return PREFIX + mode.name().toLowerCase(Locale.ROOT) + ":" + savedOffset + ":" + status;
   }
 
-  /** Parses an option's value; empty if it is not a valid report. */
+  /** Parses an option's value and ignores further fields; empty if it is not a valid report. */
   public static Optional<PersistenceReport> parse(String text) {
     if (!text.startsWith(PREFIX)) {
       return Optional.empty();
@@ -49,10 +46,8 @@ public record PersistenceReport(
     }
     try {
       Mode mode = Mode.valueOf(fields[0].toUpperCase(Locale.ROOT));
-      boolean acceptsBatches = fields.length > 3 && fields[3].equals("batches");
       return Optional.of(
-          new PersistenceReport(
-              mode, Long.parseLong(fields[1]), !fields[2].equals("ok"), acceptsBatches));
+          new PersistenceReport(mode, Long.parseLong(fields[1]), !fields[2].equals("ok")));
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }

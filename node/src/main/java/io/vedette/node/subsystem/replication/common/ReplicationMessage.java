@@ -76,11 +76,6 @@ public sealed interface ReplicationMessage extends SubsystemMessage {
     INSTANCE
   }
 
-  /** The replicas that are not eager must get their next batch. */
-  enum BatchDue implements ReplicationMessage {
-    INSTANCE
-  }
-
   /** Work is due before the next periodic tick: a slice of a snapshot, or a reconnect. */
   enum WorkDue implements ReplicationMessage {
     INSTANCE

@@ -71,8 +71,6 @@ public interface ReplicationPort {
   /** Starts a {@code ReplicaLink}, which owns the socket from now on. */
   ChildActorsAdapter.Child<ReplicaLinkMessage> openReplicaLink(long sessionId, ClientSocket socket);
 
-  long monotonicNs();
-
   /** Puts a message into the shard's own mailbox. */
   void tell(WaitMessage message);
 

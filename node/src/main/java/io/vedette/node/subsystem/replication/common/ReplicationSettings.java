@@ -12,7 +12,6 @@ import java.util.function.UnaryOperator;
  * use. Confined to the shard's thread.
  */
 public final class ReplicationSettings {
-  public static final int DEFAULT_PRIORITY = 100;
 
   /** {@code masteruser}; empty for none. */
   public String masterUser = "";
@@ -30,7 +29,7 @@ public final class ReplicationSettings {
   public boolean serveStaleData = true;
 
   /** {@code replica-priority}; 0: never to be promoted. */
-  public int priority = DEFAULT_PRIORITY;
+  public int priority = 100;
 
   /** {@code replica-announced}. */
   public boolean announced = true;
@@ -72,15 +71,6 @@ public final class ReplicationSettings {
    * append requests to its stream.
    */
   public boolean acknowledgesAll;
-
-  /** Whether this replica lets its master send the stream in batches. */
-  public boolean acceptsBatches;
-
-  /**
-   * The rate from which a master batches the stream. Below it, the timers cost more than that
-   * saves.
-   */
-  public long minThriftyAppendsPerSecond = 500;
 
   /** Whether a relay can still receive more of its history from the archive. */
   public boolean relayMayAdvance;

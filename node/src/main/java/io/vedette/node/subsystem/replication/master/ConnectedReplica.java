@@ -36,7 +36,6 @@ final class ConnectedReplica {
   private ChildActorsAdapter.Child<ReplicaLinkMessage> link;
 
   private boolean isLoadingSnapshot;
-  private long notifiedOffset;
   private long unsentBytes;
   private long sentPayloadBytes;
   private long fullSinceMs = NEVER;
@@ -193,23 +192,15 @@ final class ConnectedReplica {
   }
 
   /**
-   * Tells the link that the log has grown to an offset, and returns false if a batch is still too
-   * small for that. A link that has not reached the previous offset needs no message: it already
-   * has a pending message, or is waiting for its socket or its snapshot.
+   * Tells the link that the log has grown beyond an offset. A link that has not reached that offset
+   * needs no message: it already has a pending message, or is waiting for its socket or its
+   * snapshot.
    */
-  boolean tryNotifyLink(long offset, long batchBytes) {
-    if (offset == notifiedOffset) {
-      return true;
-    }
-    if (offset - notifiedOffset < batchBytes && progress.isBatched()) {
-      return false;
-    }
+  void onLogAppended(long previousOffset) {
     LogReader cursor = progress.reader();
-    if (cursor != null && cursor.position() >= notifiedOffset) {
+    if (cursor != null && cursor.position() >= previousOffset) {
       link.tell(ReplicaLinkMessage.LogAppended.INSTANCE);
     }
-    notifiedOffset = offset;
-    return true;
   }
 
   void endCatchUp() {

@@ -57,7 +57,6 @@ public final class ConnectedReplicas implements Downstream {
 
   private long lastKeepAliveMs;
   private long logOffsetSeen;
-  private boolean hasUnsentBatch;
 
   public ConnectedReplicas(
       ReplicationSettings settings,
@@ -306,24 +305,13 @@ public final class ConnectedReplicas implements Downstream {
 
   @Override
   public void notifyLinks() {
-    notifyLinks(0);
-  }
-
-  /**
-   * Tells the links that the log has grown. Returns whether a batched replica still lacks bytes.
-   *
-   * @param batchBytes the size at which a batch is sent
-   */
-  boolean notifyLinks(long batchBytes) {
-    if (log.offset() != logOffsetSeen || hasUnsentBatch && batchBytes == 0) {
-      logOffsetSeen = log.offset();
-      hasUnsentBatch = false;
+    if (log.offset() != logOffsetSeen) {
       for (ConnectedReplica member : members.values()) {
-        hasUnsentBatch |= !member.tryNotifyLink(logOffsetSeen, batchBytes);
+        member.onLogAppended(logOffsetSeen);
         spillIfBehind(member);
       }
+      logOffsetSeen = log.offset();
     }
-    return hasUnsentBatch;
   }
 
   public void tick(int streamDatabase, boolean streamIsOurs, long nowMs) {

@@ -31,7 +31,6 @@ public final class OffsetWaits implements Waits {
   private final ConnectedReplicas replicas;
   private final ShardProgress progress;
   private final AckGate gate;
-  private final ThriftyReplication thrifty;
   private final ReplicationPort port;
   private final Map<Owner, Consumer<WaitResult>> receivers = new EnumMap<>(Owner.class);
   private final List<Runnable> ackListeners = new ArrayList<>();
@@ -57,13 +56,11 @@ public final class OffsetWaits implements Waits {
       ConnectedReplicas replicas,
       ShardProgress progress,
       AckGate gate,
-      ThriftyReplication thrifty,
       ReplicationPort port) {
     this.state = state;
     this.replicas = replicas;
     this.progress = progress;
     this.gate = gate;
-    this.thrifty = thrifty;
     this.port = port;
     this.ackRequests =
         Arrays.stream(AckRequests.Kind.values())
@@ -179,7 +176,6 @@ public final class OffsetWaits implements Waits {
     if (kind != null) {
       ackRequests[kind.ordinal()].setWanted(true);
     }
-    thrifty.onWait(progress.eagerReplicas(condition));
     progress.requestDiskWrites(condition, offset);
   }
 

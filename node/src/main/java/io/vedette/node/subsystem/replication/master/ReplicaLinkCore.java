@@ -65,11 +65,7 @@ public final class ReplicaLinkCore {
     }
     switch (message) {
       case ReplicaLinkMessage.LogAppended _, ReplicaLinkMessage.Writable _ -> {}
-      case ReplicaLinkMessage.Received received -> {
-        receive(received.bytes());
-        // Sending now would answer each acknowledgment with a part of the next batch.
-        return;
-      }
+      case ReplicaLinkMessage.Received received -> receive(received.bytes());
       case ReplicaLinkMessage.Continue partial -> {
         require(state == State.HANDSHAKE, message);
         transitionTo(State.CATCH_UP);

@@ -102,19 +102,6 @@ public final class ReplicaOffsets {
     return count;
   }
 
-  /** Chooses the shard's copies behind an offset for batches; returns whether there are any. */
-  boolean batchBehind(long offset) {
-    for (ConnectedReplica member : members) {
-      member.progress.setBatched(
-          member.progress.isShardCopy() && member.progress.heldOffset(false) < offset);
-    }
-    return hasAny(ReplicaProgress::isBatched);
-  }
-
-  boolean allAcceptBatches() {
-    return !hasAny(ReplicaProgress::refusesBatches);
-  }
-
   boolean hasIncompleteAof() {
     return hasAny(ReplicaProgress::hasIncompleteAof);
   }

@@ -121,7 +121,6 @@ public final class ReplicaProgress {
   private long maxFsyncedOffset = Long.MAX_VALUE;
   private long lastAckMs;
   private boolean acknowledged;
-  private boolean isBatched;
   private LogReader reader;
   private PersistenceReport persistence;
   private AofState aofState = AofState.COMPLETE_OR_OFF;
@@ -374,20 +373,6 @@ public final class ReplicaProgress {
   /** Whether the replica supports acknowledging each batch for a while after one request. */
   boolean acksEachBatch() {
     return capabilities.contains(Capability.ACK_EACH_BATCH);
-  }
-
-  /** Whether the peer is a copy of the shard that has not agreed to batches. */
-  boolean refusesBatches() {
-    return isShardCopy() && (persistence == null || !persistence.acceptsBatches());
-  }
-
-  /** Whether {@link ThriftyReplication} has last chosen this replica for batches. */
-  boolean isBatched() {
-    return isBatched;
-  }
-
-  void setBatched(boolean isBatched) {
-    this.isBatched = isBatched;
   }
 
   /** Whether the peer wants a snapshot without the stream. */

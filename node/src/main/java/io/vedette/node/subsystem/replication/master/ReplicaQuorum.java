@@ -93,16 +93,6 @@ public final class ReplicaQuorum implements Quorum {
             && !state.disk().isCreatingUnderWrites();
   }
 
-  /**
-   * Whether the replica counts for every policy, and no change or new AOF complicates the count.
-   */
-  boolean isSteadyVoter(ReplicaProgress replica) {
-    return next == current
-        && replica.isShardCopy()
-        && current.isCompleteVoter.test(replica)
-        && !state.disk().isCreatingUnderWrites();
-  }
-
   private Group widest(ConfirmPolicy policy) {
     return policy.countsAllMembers() ? members : current;
   }

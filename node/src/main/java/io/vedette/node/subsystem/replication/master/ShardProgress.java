@@ -79,16 +79,6 @@ public final class ShardProgress {
     };
   }
 
-  /** Returns how many replicas need the stream at once for a condition. */
-  int eagerReplicas(OffsetCondition condition) {
-    return switch (condition) {
-      case Confirmed(ConfirmPolicy policy, _) when !policy.wantsDisk() ->
-          quorum.minReplicas(policy);
-      case Persisted _ -> ThriftyReplication.ALL_REPLICAS;
-      default -> neededAck(condition) == null ? 0 : ThriftyReplication.ALL_REPLICAS;
-    };
-  }
-
   private static AckRequests.Kind ack(int replicas, boolean isOnDisk) {
     if (replicas <= 0) {
       return null;

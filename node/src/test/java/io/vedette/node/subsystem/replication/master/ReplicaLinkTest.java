@@ -139,9 +139,18 @@ class ReplicaLinkTest {
   }
 
   @Test
+  void ignoresTheExtraFieldInAReportOfRelease010() {
+    startStreaming();
+    receive("REPLCONF ACK 9 FACK 9 capa vedette-disk:aof:-1:ok:batches\r\n");
+    PersistenceReport report = new PersistenceReport(PersistenceReport.Mode.AOF, -1, false);
+    assertThat(shard.getAllReceived())
+        .containsExactly(new ReplicaAck(SESSION, 9, 9, Optional.of(report)));
+  }
+
+  @Test
   void parsesAcknowledgmentsThatArriveByteByByte() {
     startStreaming();
-    PersistenceReport report = new PersistenceReport(PersistenceReport.Mode.AOF, -1, false, true);
+    PersistenceReport report = new PersistenceReport(PersistenceReport.Mode.AOF, -1, false);
     String input =
         new String(Replconf.acknowledgement(10, -1), US_ASCII)
             + "\n"
@@ -159,7 +168,7 @@ class ReplicaLinkTest {
     receive(
         "replconf ack 9 fack 9 capa vedette-disk:off:-1:ok\r\nPSYNC ? -1\r\nSYNC\r\n"
             + "REPLCONF GETACK *\r\nREPLCONF ACK 8 FACK 3 later option\r\nREPLCONF ACK x\r\n");
-    PersistenceReport report = new PersistenceReport(PersistenceReport.Mode.OFF, -1, false, false);
+    PersistenceReport report = new PersistenceReport(PersistenceReport.Mode.OFF, -1, false);
     assertThat(shard.getAllReceived())
         .containsExactly(new ReplicaAck(SESSION, 9, 3, Optional.of(report)));
     assertThat(socket.take()).isEmpty();

@@ -49,7 +49,7 @@ class ShardPersistenceTest {
   }
 
   private void report(long applied, long fsynced, Mode mode, long saved, boolean isFailing) {
-    receive(new PersistenceReport(mode, saved, isFailing, false).acknowledgement(applied, fsynced));
+    receive(new PersistenceReport(mode, saved, isFailing).acknowledgement(applied, fsynced));
   }
 
   private void receive(byte[] acknowledgement) {
