@@ -227,7 +227,6 @@ run() {
     [[ $OSTYPE != linux* ]] || jvm+=(-XX:TrimNativeHeapInterval=5000)
   fi
   case $role in server | node | proxy) jvm+=("@$lib/jvm/data-plane.args") ;; esac
-  case $role in node | proxy) [ "${VEDETTE_WARM_UP:-}" = never ] || jvm+=("@$lib/jvm/warm-up.args") ;; esac
   jvm+=("@$lib/jvm/$role.args")
   case $role in
     server | node) size_heap "${@:2}" ;;

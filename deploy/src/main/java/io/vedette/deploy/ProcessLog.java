@@ -18,7 +18,7 @@ import io.vedette.runtime.logging.LogFile;
 import io.vedette.runtime.logging.LogLevel;
 import io.vedette.runtime.logging.LogThreshold;
 import io.vedette.runtime.process.LogRateLimiter;
-import io.vedette.runtime.process.WarmUpThreads;
+import io.vedette.runtime.process.MemberContext;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -101,7 +101,7 @@ public final class ProcessLog extends ContextAwareBase implements Configurator {
         String format,
         Object[] arguments,
         Throwable cause) {
-      return WarmUpThreads.isCurrent() ? FilterReply.DENY : FilterReply.NEUTRAL;
+      return MemberContext.current().isWarmUp() ? FilterReply.DENY : FilterReply.NEUTRAL;
     }
   }
 

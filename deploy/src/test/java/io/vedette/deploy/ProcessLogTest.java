@@ -7,7 +7,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import io.vedette.runtime.logging.LogLevel;
 import io.vedette.runtime.logging.LogThreshold;
-import io.vedette.runtime.process.WarmUpThreads;
+import io.vedette.runtime.process.MemberContext;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collections;
@@ -28,7 +28,7 @@ class ProcessLogTest {
     LoggerContext log = new LoggerContext();
     new ProcessLog().configure(log);
     FutureTask<Boolean> isEnabled = new FutureTask<>(log.getLogger("Server")::isErrorEnabled);
-    Thread.ofPlatform().name(WarmUpThreads.NAME + "-1").start(isEnabled);
+    MemberContext.WARM_UP.call(() -> Thread.ofPlatform().start(isEnabled));
     assertThat(isEnabled.get()).isFalse();
     assertThat(log.getLogger("Server").isErrorEnabled()).isTrue();
   }

@@ -1,10 +1,15 @@
 package io.vedette.sentinel;
 
+import static io.vedette.runtime.MonotonicClock.nowMs;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import akka.actor.typed.ActorSystem;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.Usage;
+import io.vedette.runtime.process.CpuTimes;
 import io.vedette.runtime.process.NegativeDnsCache;
 import io.vedette.runtime.process.ProcessSignals;
+import io.vedette.runtime.process.QuietPeriod;
 import io.vedette.runtime.process.StartupFailure;
 import io.vedette.runtime.process.WarmUpThreads;
 import io.vedette.sentinel.redis.RedisSentinelMain;
@@ -14,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /** Entry point of a sentinel process: {@code --config FILE [--directive value]...}. */
 public final class SentinelMain {
@@ -62,7 +68,16 @@ public final class SentinelMain {
       return ofRedis.get();
     }
     ActorSystem<Void> system = SentinelProcess.start(SentinelSettings.parse(arguments));
-    WarmUpThreads.startIfEnabled(() -> new ElectionWarmUp().run());
+    WarmUpThreads.startIfEnabled(SentinelMain::warmUpWhenQuiet);
     return system;
+  }
+
+  private static void warmUpWhenQuiet() {
+    QuietPeriod quiet = QuietPeriod.ofMachine(QuietPeriod.CLUSTER_MS, nowMs());
+    while (!quiet.isOver(nowMs())) {
+      LockSupport.parkNanos(MILLISECONDS.toNanos(QuietPeriod.nextSampleDelayMs(nowMs())));
+      quiet.recordIdleTime(CpuTimes.machineIdleMs(), nowMs());
+    }
+    new ElectionWarmUp().run();
   }
 }

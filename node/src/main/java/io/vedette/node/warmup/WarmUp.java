@@ -1,13 +1,20 @@
 package io.vedette.node.warmup;
 
+import static io.vedette.runtime.MonotonicClock.nowMs;
+
+import io.vedette.control.MembershipAdapter;
 import io.vedette.node.process.RunningCopies;
 import io.vedette.node.process.RunningCopies.RunningCopy;
 import io.vedette.node.process.ShardCopyLauncher;
 import io.vedette.node.process.StartedProcess;
 import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.node.warmup.WarmUpPolicy.Decision;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.runtime.memory.MemoryLedger;
+import io.vedette.runtime.process.CpuQuota;
 import io.vedette.runtime.process.CpuTimes;
+import io.vedette.runtime.process.MemberContext;
+import io.vedette.runtime.process.QuietPeriod;
 import io.vedette.runtime.process.WarmUpThreads;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -15,24 +22,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs the synthetic load in the background, for as long as the {@link WarmUpPolicy} allows. */
 public final class WarmUp {
+  private static final Logger LOG = LoggerFactory.getLogger("Server");
+
   /**
    * The rounds of each pass. Each pass has a new target, so that the compiler's profile includes
    * the first commands and the shutdown of one. These would otherwise invalidate the compiled code.
    * The last pass must be long enough for the command path to reach the C2 compiler.
    */
-  private static final List<Integer> PASS_ROUNDS = List.of(300, 700, 9_000);
-
-  /** The launcher gives a standalone server higher thresholds for the C2 compiler. */
-  private static final List<Integer> SERVER_PASS_ROUNDS = List.of(500, 2_000, 25_000);
+  private static final List<Integer> PASS_ROUNDS = List.of(500, 2_000, 25_000);
 
   private static final int MAX_ATTEMPTS = 3;
   private static final int ROUNDS_PER_BURST = 8;
@@ -48,6 +55,9 @@ public final class WarmUp {
     this.process = process;
     policy =
         new WarmUpPolicy(
+            QuietPeriod.ofMachine(
+                process.membership().isPresent() ? QuietPeriod.CLUSTER_MS : QuietPeriod.SERVER_MS,
+                nowMs()),
             process.host().isPresent()
                 ? WarmUpPolicy.MIN_FREE_BYTES
                 : WarmUpPolicy.MIN_PROXY_FREE_BYTES,
@@ -67,12 +77,13 @@ public final class WarmUp {
         loadFailoverCode(process.host().get());
       }
       if (awaitPermission()) {
-        log("Warming up with a synthetic load while idle (VEDETTE_WARM_UP=never turns this off)");
+        LOG.info(
+            "Warming up with a synthetic load while idle (VEDETTE_WARM_UP=never turns this off)");
         nextMemberStartMs = nowMs() + MEMBER_START_INTERVAL_MS;
-        log(runPasses() ? "Warm-up complete" : "Warm-up stopped");
+        LOG.info(runPasses() ? "Warm-up complete" : "Warm-up stopped");
       }
     } catch (Exception | Error e) {
-      log("The warm-up ended early, so the first commands may be slower: " + e);
+      LOG.info("The warm-up ended early, so the first commands may be slower: {}", e.toString());
     } finally {
       // The action would keep the last scratch copies in memory.
       process.host().ifPresent(host -> host.gracefulShutdown().setCleanup(() -> {}));
@@ -89,14 +100,15 @@ public final class WarmUp {
     }
     ScratchShardAdapter shard = createShard(host);
     String password = UUID.randomUUID().toString();
-    try (SyntheticLoad load = new SyntheticLoad(shard.startAndFailOver(password), password, true)) {
+    try (SyntheticLoad load =
+        new SyntheticLoad(open(() -> shard.startAndFailOver(password)), password, true)) {
       load.run(ROUNDS_PER_BURST);
     } catch (IOException | TimeoutException e) {
-      log(
-          "The warm-up could not load the failover code, so the first failover may be slower: "
-              + e);
+      LOG.info(
+          "The warm-up could not load the failover code, so the first failover may be slower: {}",
+          e.toString());
     } finally {
-      shard.stop();
+      stop(shard);
     }
   }
 
@@ -108,7 +120,7 @@ public final class WarmUp {
 
   /** Returns false if the policy has stopped the load. */
   private boolean runPasses() throws Exception {
-    for (int rounds : process.membership().isPresent() ? PASS_ROUNDS : SERVER_PASS_ROUNDS) {
+    for (int rounds : PASS_ROUNDS) {
       for (Supplier<ScratchTarget> targets : targetFactories()) {
         if (!runPass(targets, rounds)) {
           return false;
@@ -132,12 +144,16 @@ public final class WarmUp {
     return false;
   }
 
-  /** Logs from another thread, because the log ignores the threads of the warm-up. */
-  private static void log(String text) {
-    Thread.ofPlatform()
-        .daemon()
-        .name("log")
-        .start(() -> LoggerFactory.getLogger("Server").info("{}", text));
+  private static int open(Callable<Integer> target) throws Exception {
+    return MemberContext.WARM_UP.call(target);
+  }
+
+  private static void stop(ScratchTarget target) throws Exception {
+    MemberContext.WARM_UP.call(
+        () -> {
+          target.stop();
+          return null;
+        });
   }
 
   private List<Supplier<ScratchTarget>> targetFactories() {
@@ -149,10 +165,9 @@ public final class WarmUp {
 
   /** Returns false if the policy has stopped the load. */
   private boolean exercise(ScratchTarget target, int rounds) throws Exception {
-
     String password = UUID.randomUUID().toString();
     try (SyntheticLoad load =
-        new SyntheticLoad(target.start(password), password, target.isBehindProxy())) {
+        new SyntheticLoad(open(() -> target.start(password)), password, target.isBehindProxy())) {
       while (load.rounds() < rounds) {
         if (!awaitPermission()) {
           return false;
@@ -162,13 +177,13 @@ public final class WarmUp {
         for (long untilMs = nowMs() + POLL_MS; nowMs() < untilMs; ) {
           long startNs = System.nanoTime();
           load.run(ROUNDS_PER_BURST);
-          // Leaves CPU time to the compilers, which have a lower priority.
+          // Leaves CPU time to the compilers.
           LockSupport.parkNanos(System.nanoTime() - startNs);
         }
       }
       return true;
     } finally {
-      target.stop();
+      stop(target);
     }
   }
 
@@ -190,7 +205,7 @@ public final class WarmUp {
   private boolean await(BiFunction<WarmUpPolicy.Sample, Long, Decision> rule) throws Exception {
     Decision decision;
     while ((decision = rule.apply(sample(), nowMs())) == Decision.WAIT) {
-      Thread.sleep(POLL_MS);
+      Thread.sleep(QuietPeriod.nextSampleDelayMs(nowMs()));
     }
     return decision == Decision.RUN;
   }
@@ -222,13 +237,10 @@ public final class WarmUp {
         operations,
         commandsPerSecond,
         isSettled,
+        process.membership().map(MembershipAdapter::topologyVersion).orElse(TopologyVersion.NONE),
         process.isShuttingDown(),
         freeBytes,
         CpuTimes.machineIdleMs(),
         Math.round(1_000 * (cpu.userSeconds() + cpu.systemSeconds())));
-  }
-
-  private static long nowMs() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 }

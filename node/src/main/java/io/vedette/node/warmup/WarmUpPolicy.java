@@ -1,14 +1,14 @@
 package io.vedette.node.warmup;
 
+import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.runtime.process.QuietPeriod;
+
 /** Decides when the synthetic load runs. Does no I/O; all times come from one monotonic clock. */
 final class WarmUpPolicy {
   /**
    * The time after the start of the process at which the warm-up ends, even if it is incomplete.
    */
-  static final long MAX_DURATION_MS = 180_000;
-
-  /** How long the process must be settled and idle before the load starts or resumes. */
-  static final long QUIET_MS = 4_000;
+  static final long MAX_DURATION_MS = 300_000;
 
   /** More operations within a second are real load. Fewer may come from health checks. */
   static final long MAX_IDLE_OPERATIONS = 50;
@@ -28,12 +28,6 @@ final class WarmUpPolicy {
    */
   private static final double QUOTA_SHARE = 0.5;
 
-  /** How long the start waits for an idle CPU, so that other new processes can finish starting. */
-  static final long MAX_CPU_WAIT_MS = 15_000;
-
-  private static final long MIN_IDLE_PERCENT = 25;
-  private static final long WINDOW_MS = 1_000;
-
   enum Decision {
     WAIT,
     RUN,
@@ -47,6 +41,7 @@ final class WarmUpPolicy {
    * @param commandsPerSecond the rate of the busiest copy, which includes commands without an
    *     effect
    * @param isSettled false while it loads or saves data, syncs, or lacks a master
+   * @param topology changes when a member fails or returns, and during most administrative commands
    * @param idleMs the total idle time of all CPUs so far
    * @param cpuMs the CPU time of this process so far, with that of the compilers
    */
@@ -54,11 +49,13 @@ final class WarmUpPolicy {
       long operations,
       long commandsPerSecond,
       boolean isSettled,
+      TopologyVersion topology,
       boolean isShuttingDown,
       long freeBytes,
       long idleMs,
       long cpuMs) {}
 
+  private final QuietPeriod quiet;
   private final long deadlineMs;
   private final long minFreeBytes;
   private final double quotaCpus;
@@ -68,66 +65,67 @@ final class WarmUpPolicy {
   private long withinQuotaMs;
 
   private long sampledMs;
-  private long quietSinceMs;
   private long windowStartMs;
   private Sample windowStart;
-  private boolean hasIdleCpu;
   private boolean hasRun;
   private long servedOperations;
 
-  WarmUpPolicy(long minFreeBytes, double quotaCpus, long nowMs) {
+  WarmUpPolicy(QuietPeriod quiet, long minFreeBytes, double quotaCpus, long nowMs) {
+    this.quiet = quiet;
     this.minFreeBytes = minFreeBytes;
     this.quotaCpus = quotaCpus;
     withinQuotaMs = nowMs;
     sampledMs = nowMs;
     deadlineMs = nowMs + MAX_DURATION_MS;
-    quietSinceMs = nowMs;
     windowStartMs = nowMs;
   }
 
-  /**
-   * The scratch failover is short, and a busy node needs it too, so it does not wait for an idle
-   * period.
-   */
+  /** A busy node needs the scratch failover too, so real load postpones it for a limited time. */
   Decision decideFailover(Sample sample, long nowMs) {
+    if (observe(sample, nowMs)) {
+      quiet.markBusy(nowMs);
+    }
     if (mustStop(sample, nowMs)) {
       return Decision.STOP;
     }
-    quietSinceMs = nowMs;
-    return sample.isSettled ? Decision.RUN : Decision.WAIT;
-  }
-
-  private boolean mustStop(Sample sample, long nowMs) {
-    return sample.isShuttingDown || sample.freeBytes < minFreeBytes || nowMs >= deadlineMs;
+    return quiet.isOver(nowMs) ? Decision.RUN : Decision.WAIT;
   }
 
   /** Real load postpones a warm-up that has not started, and ends one that has. */
   Decision decide(Sample sample, long nowMs) {
-    windowStart = windowStart == null ? sample : windowStart;
-    boolean hasLoad =
-        sample.operations - windowStart.operations > MAX_IDLE_OPERATIONS
-            || sample.commandsPerSecond > MAX_IDLE_OPERATIONS;
-    if (nowMs - windowStartMs >= WINDOW_MS) {
-      hasIdleCpu =
-          (sample.idleMs - windowStart.idleMs) * 100 >= (nowMs - windowStartMs) * MIN_IDLE_PERCENT;
-      servedOperations +=
-          windowStart.isSettled ? Math.max(0, sample.operations - windowStart.operations) : 0;
-      windowStartMs = nowMs;
-      windowStart = sample;
-    }
+    boolean hasLoad = observe(sample, nowMs);
     if (hasLoad && hasRun || servedOperations >= WARM_OPERATIONS || mustStop(sample, nowMs)) {
       return Decision.STOP;
     }
-    if (hasLoad || !sample.isSettled) {
-      quietSinceMs = nowMs;
+    if (hasLoad) {
+      quiet.restart(nowMs);
     }
     chargeQuota(sample.cpuMs, nowMs);
-    if (nowMs < withinQuotaMs
-        || nowMs - quietSinceMs < (hasRun || hasIdleCpu ? QUIET_MS : MAX_CPU_WAIT_MS)) {
+    if (nowMs < withinQuotaMs || !quiet.isOver(nowMs)) {
       return Decision.WAIT;
     }
     hasRun = true;
     return Decision.RUN;
+  }
+
+  /** Records a sample, and returns whether it shows real load. */
+  private boolean observe(Sample sample, long nowMs) {
+    windowStart = windowStart == null ? sample : windowStart;
+    long operations = Math.max(0, sample.operations - windowStart.operations);
+    quiet.recordIdleTime(sample.idleMs, nowMs);
+    if (!sample.isSettled || !sample.topology.equals(windowStart.topology)) {
+      quiet.restart(nowMs);
+    }
+    if (!QuietPeriod.isSameWindow(windowStartMs, nowMs)) {
+      servedOperations += windowStart.isSettled ? operations : 0;
+      windowStartMs = nowMs;
+      windowStart = sample;
+    }
+    return Math.max(operations, sample.commandsPerSecond) > MAX_IDLE_OPERATIONS;
+  }
+
+  private boolean mustStop(Sample sample, long nowMs) {
+    return sample.isShuttingDown || sample.freeBytes < minFreeBytes || nowMs >= deadlineMs;
   }
 
   private void chargeQuota(long cpuMs, long nowMs) {

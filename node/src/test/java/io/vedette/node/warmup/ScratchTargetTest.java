@@ -9,6 +9,7 @@ import io.vedette.node.settings.ServerDirectives;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.process.MemberContext;
 import io.vedette.runtime.process.WarmUpThreads;
 import io.vedette.transport.Transport;
 import java.io.IOException;
@@ -97,7 +98,7 @@ class ScratchTargetTest {
   private void exercise(ScratchTarget target, Callable<Integer> start) throws Exception {
     int port;
     try {
-      port = start.call();
+      port = MemberContext.WARM_UP.call(start);
       assertThat(directory).isEmptyDirectory();
       try (SyntheticLoad load = new SyntheticLoad(port, "secret", target.isBehindProxy());
           Socket stranger = new Socket(ScratchTarget.HOST, port)) {

@@ -5,14 +5,23 @@ import static io.vedette.node.warmup.WarmUpPolicy.Decision.STOP;
 import static io.vedette.node.warmup.WarmUpPolicy.Decision.WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.runtime.process.CpuQuota;
+import io.vedette.runtime.process.QuietPeriod;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 class WarmUpPolicyTest {
   private static final long STEP_MS = 100;
+  private static final long QUIET_MS = QuietPeriod.CLUSTER_MS;
+  private static final long MAX_WAIT_MS = QuietPeriod.BUSY_FACTOR * QUIET_MS;
 
-  private WarmUpPolicy policy = new WarmUpPolicy(WarmUpPolicy.MIN_FREE_BYTES, CpuQuota.NONE, 0);
+  private WarmUpPolicy policy = createPolicy(CpuQuota.NONE);
+  private BiFunction<WarmUpPolicy.Sample, Long, WarmUpPolicy.Decision> rule =
+      (sample, atMs) -> policy.decide(sample, atMs);
+  private TopologyVersion topology = TopologyVersion.NONE;
   private long cpuMs;
   private long nowMs;
   private long operations;
@@ -23,18 +32,24 @@ class WarmUpPolicyTest {
   private boolean isShuttingDown;
   private long freeBytes = WarmUpPolicy.MIN_FREE_BYTES;
 
+  private static WarmUpPolicy createPolicy(double quotaCpus) {
+    return new WarmUpPolicy(
+        new QuietPeriod(QUIET_MS, 2, 0, 0), WarmUpPolicy.MIN_FREE_BYTES, quotaCpus, 0);
+  }
+
   private List<WarmUpPolicy.Decision> pass(long durationMs, long operationsPerStep) {
     List<WarmUpPolicy.Decision> decisions = new ArrayList<>();
     for (long passedMs = 0; passedMs < durationMs; passedMs += STEP_MS) {
       nowMs += STEP_MS;
-      idleMs += hasIdleCpu ? STEP_MS : 0;
+      idleMs += hasIdleCpu ? STEP_MS * 3 / 2 : STEP_MS / 2;
       operations += operationsPerStep;
       decisions.add(
-          policy.decide(
+          rule.apply(
               new WarmUpPolicy.Sample(
                   operations,
                   commandsPerSecond,
                   isSettled,
+                  topology,
                   isShuttingDown,
                   freeBytes,
                   idleMs,
@@ -54,7 +69,7 @@ class WarmUpPolicyTest {
   @Test
   void loadPostponesTheStart() {
     assertThat(pass(20_000, 10)).containsExactly(WAIT);
-    assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).containsExactly(WAIT, RUN);
+    assertThat(pass(QUIET_MS + 1_000, 0)).containsExactly(WAIT, RUN);
   }
 
   @Test
@@ -71,36 +86,56 @@ class WarmUpPolicyTest {
 
   @Test
   void pausesDuringAFailover() {
-    assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).endsWith(RUN);
+    assertThat(pass(QUIET_MS + 1_000, 0)).endsWith(RUN);
     isSettled = false;
-    assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).containsExactly(WAIT);
+    assertThat(pass(QUIET_MS + 1_000, 0)).containsExactly(WAIT);
     isSettled = true;
-    assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).containsExactly(WAIT, RUN);
+    assertThat(pass(QUIET_MS + 1_000, 0)).containsExactly(WAIT, RUN);
   }
 
   @Test
   void waitsALimitedTimeForAnIdleCpu() {
     hasIdleCpu = false;
-    assertThat(pass(WarmUpPolicy.MAX_CPU_WAIT_MS - STEP_MS, 0)).containsExactly(WAIT);
-    assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).containsExactly(RUN);
+    assertThat(pass(MAX_WAIT_MS - STEP_MS, 0)).containsExactly(WAIT);
+    assertThat(pass(QUIET_MS + 1_000, 0)).containsExactly(RUN);
+  }
+
+  @Test
+  void aToolOrAStartingMemberPostponesTheStart() {
+    assertThat(pass(QUIET_MS - 3_000, 0)).containsExactly(WAIT);
+    hasIdleCpu = false;
+    assertThat(pass(1_000, 0)).containsExactly(WAIT);
+    hasIdleCpu = true;
+    assertThat(pass(QUIET_MS - STEP_MS, 0)).containsExactly(WAIT);
+    assertThat(pass(STEP_MS, 0)).containsExactly(RUN);
+    hasIdleCpu = false;
+    assertThat(pass(MAX_WAIT_MS, 0)).as("its own CPU time does not pause it").containsExactly(RUN);
+  }
+
+  @Test
+  void pausesWhenAMemberFailsAndResumesWithoutIt() {
+    assertThat(pass(QUIET_MS + 1_000, 0)).endsWith(RUN);
+    topology = new TopologyVersion(1, 1);
+    assertThat(pass(QUIET_MS, 0)).containsExactly(WAIT);
+    assertThat(pass(2_000, 0)).endsWith(RUN);
   }
 
   @Test
   void neverStartsWithLittleFreeMemory() {
     freeBytes--;
-    assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).containsExactly(STOP);
+    assertThat(pass(QUIET_MS + 1_000, 0)).containsExactly(STOP);
   }
 
   @Test
   void usesHalfOfACpuQuota() {
-    policy = new WarmUpPolicy(WarmUpPolicy.MIN_FREE_BYTES, 0.5, 0);
-    pass(WarmUpPolicy.QUIET_MS + 40_000, 0);
+    policy = createPolicy(0.5);
+    pass(QUIET_MS + 40_000, 0);
     assertThat(cpuMs).isBetween(9_500L, 10_500L);
   }
 
   @Test
   void stopsAtShutdown() {
-    assertThat(pass(WarmUpPolicy.QUIET_MS + 1_000, 0)).endsWith(RUN);
+    assertThat(pass(QUIET_MS + 1_000, 0)).endsWith(RUN);
     isShuttingDown = true;
     assertThat(pass(STEP_MS, 0)).containsExactly(STOP);
   }
@@ -112,14 +147,21 @@ class WarmUpPolicyTest {
   }
 
   @Test
-  void theScratchFailoverRunsUnderLoadButNeedsASettledNodeWithFreeMemory() {
-    assertThat(decideFailoverUnderLoad(false, freeBytes)).isEqualTo(WAIT);
-    assertThat(decideFailoverUnderLoad(true, freeBytes)).isEqualTo(RUN);
-    assertThat(decideFailoverUnderLoad(true, freeBytes - 1)).isEqualTo(STOP);
+  void theScratchFailoverWaitsForASettledNodeAndAQuietMachine() {
+    rule = policy::decideFailover;
+    isSettled = false;
+    assertThat(pass(MAX_WAIT_MS, 0)).containsExactly(WAIT);
+    isSettled = true;
+    assertThat(pass(QUIET_MS - STEP_MS, 0)).containsExactly(WAIT);
+    assertThat(pass(STEP_MS, 0)).containsExactly(RUN);
+    freeBytes--;
+    assertThat(pass(STEP_MS, 0)).containsExactly(STOP);
   }
 
-  private WarmUpPolicy.Decision decideFailoverUnderLoad(boolean settled, long free) {
-    return policy.decideFailover(
-        new WarmUpPolicy.Sample(1_000_000, 1_000, settled, false, free, 0, 0), 0);
+  @Test
+  void theScratchFailoverRunsLateUnderLoad() {
+    rule = policy::decideFailover;
+    assertThat(pass(MAX_WAIT_MS - STEP_MS, 1_000)).containsExactly(WAIT);
+    assertThat(pass(STEP_MS, 1_000)).containsExactly(RUN);
   }
 }

@@ -12,7 +12,9 @@ import io.vedette.control.message.Role;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.runtime.MonotonicClock;
+import io.vedette.runtime.process.CpuQuota;
 import io.vedette.runtime.process.CpuTimes;
 import io.vedette.runtime.process.MemberContext;
 import java.io.IOException;
@@ -75,7 +77,7 @@ public final class MembershipAdapter {
   private final ScheduledExecutorService thread = MemberContext.current().newWorker("membership");
 
   /** Akka remoting needs JVM flags and seconds of CPU time, and no failover depends on it. */
-  private final boolean mayStart = !MemberContext.current().isEmbedded();
+  private final boolean mayStart = !MemberContext.current().isEmbedded() && !CpuQuota.isSmall();
 
   private volatile Consumer<MembershipEvent> subscriber = _ -> {};
   private volatile boolean isStarted;
@@ -151,6 +153,10 @@ public final class MembershipAdapter {
         .forEach(sentinel -> actions.add(() -> wire.queries().ask(sentinel, INVITATION, "")));
     actions.add(ThreadLocalRandom.current().nextInt(actions.size() + 1), this::startNow);
     return actions;
+  }
+
+  public TopologyVersion topologyVersion() {
+    return directory.followedVersion();
   }
 
   private void startNow() {

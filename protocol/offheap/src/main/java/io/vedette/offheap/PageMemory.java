@@ -27,7 +27,12 @@ public final class PageMemory {
 
   private static volatile Runnable growthCheck = () -> {};
 
-  private final Thread thread = new Thread(this::runReleaseLoop, "pages");
+  private final Thread thread =
+      Thread.ofPlatform()
+          .daemon()
+          .name("pages")
+          .inheritInheritableThreadLocals(false)
+          .unstarted(this::runReleaseLoop);
   private final BuddyAllocator pool =
       new BuddyAllocator(
           SystemMemory::map, () -> LockSupport.unpark(thread), () -> growthCheck.run());
@@ -43,7 +48,6 @@ public final class PageMemory {
 
     private static PageMemory begin() {
       PageMemory memory = new PageMemory();
-      memory.thread.setDaemon(true);
       memory.thread.start();
       return memory;
     }

@@ -24,6 +24,7 @@ public final class SentinelDirectory {
   private final List<Endpoint> contacts;
   private final LwwStore store;
   private volatile List<Endpoint> voters;
+  private volatile TopologyVersion followedVersion = TopologyVersion.NONE;
   private TopologyStamp stamp = Topology.none().stamp();
 
   /** Creates a directory that remembers nothing across restarts. */
@@ -74,6 +75,7 @@ public final class SentinelDirectory {
 
   /** Takes the voters from a committed topology, unless it is older than the remembered ones. */
   public synchronized void follow(Topology topology) {
+    followedVersion = topology.version();
     List<Endpoint> named = topology.sentinels().voters();
     if (named.isEmpty() || named.equals(voters) || stamp.supersedes(topology.stamp())) {
       return;
@@ -86,6 +88,11 @@ public final class SentinelDirectory {
             text(contacts),
             text(named),
             stamp.databaseId() + " " + version.epoch() + " " + version.revision()));
+  }
+
+  /** Returns the version of the last topology that this process has received. */
+  public TopologyVersion followedVersion() {
+    return followedVersion;
   }
 
   /** Returns whether this process would find no voter after a restart. */

@@ -1,7 +1,7 @@
 package io.vedette.runtime.logging;
 
 import io.vedette.runtime.process.LogRateLimiter;
-import io.vedette.runtime.process.WarmUpThreads;
+import io.vedette.runtime.process.MemberContext;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -168,7 +168,7 @@ public final class ServerLog implements SLF4JServiceProvider {
     private boolean isEnabled(Level at) {
       LogLevel level = LogThreshold.get();
       return level.isEnabled(at)
-          && !WarmUpThreads.isCurrent()
+          && !MemberContext.current().isWarmUp()
           && (!library || at.toInt() >= Level.WARN.toInt() || level == LogLevel.DEBUG);
     }
 

@@ -3,6 +3,7 @@ package io.vedette.runtime.process;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -31,6 +32,12 @@ public abstract sealed class MemberContext permits ProcessContext, EmbeddedConte
     LOG
   }
 
+  /**
+   * The context of the warm-up's scratch members. They share no service with the real member, so
+   * they have no TLS. The log ignores them.
+   */
+  public static final MemberContext WARM_UP = new ProcessContext();
+
   private static final MemberContext PROCESS = new ProcessContext();
   private static final ThreadLocal<MemberContext> OF_THREAD = new InheritableThreadLocal<>();
   private static final long STOP_TIMEOUT_SECONDS = 30;
@@ -48,6 +55,17 @@ public abstract sealed class MemberContext permits ProcessContext, EmbeddedConte
       OF_THREAD.set(this);
       body.run();
     };
+  }
+
+  /** Runs a task as this member on the calling thread. */
+  public final <T> T call(Callable<T> task) throws Exception {
+    MemberContext caller = OF_THREAD.get();
+    OF_THREAD.set(this);
+    try {
+      return task.call();
+    } finally {
+      OF_THREAD.set(caller);
+    }
   }
 
   /** Returns this member's instance of a class, and creates it at the first call. */
@@ -85,7 +103,11 @@ public abstract sealed class MemberContext permits ProcessContext, EmbeddedConte
 
   /** Whether the JVM belongs to an application, whose settings the member must not change. */
   public final boolean isEmbedded() {
-    return this != PROCESS;
+    return this instanceof EmbeddedContext;
+  }
+
+  public final boolean isWarmUp() {
+    return this == WARM_UP;
   }
 
   /** Returns the environment variables that are meant for this member. */

@@ -1,10 +1,6 @@
 package io.vedette.runtime.process;
 
-/**
- * Identifies the threads that run the synthetic load after a start. They log nothing and use no
- * TLS. The mark is the thread's name, because a shared thread that one of them starts must not
- * inherit it.
- */
+/** Starts and names the threads of the warm-up. */
 public final class WarmUpThreads {
   /** The prefix of their names. */
   public static final String NAME = "warm-up";
@@ -14,14 +10,13 @@ public final class WarmUpThreads {
 
   private WarmUpThreads() {}
 
-  /** Runs a task on a new such thread, unless {@code VEDETTE_WARM_UP} is {@code never}. */
+  /**
+   * Runs a task on a new thread, unless {@code VEDETTE_WARM_UP} is {@code never} or the CPU quota
+   * is small.
+   */
   public static void startIfEnabled(Runnable task) {
-    if (!"never".equals(System.getenv("VEDETTE_WARM_UP"))) {
+    if (!"never".equals(System.getenv("VEDETTE_WARM_UP")) && !CpuQuota.isSmall()) {
       Thread.ofPlatform().daemon().name(NAME).start(task);
     }
-  }
-
-  public static boolean isCurrent() {
-    return Thread.currentThread().getName().startsWith(NAME);
   }
 }

@@ -13,7 +13,6 @@ import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.runtime.process.MemberContext;
-import io.vedette.runtime.process.WarmUpThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
@@ -127,9 +126,8 @@ public final class Tls {
     return OptionalDouble.of(known.expiry().daysLeft(Instant.now()));
   }
 
-  /** The warm-up has its own ports and event loops, and its client has no certificate. */
   private boolean isOff() {
-    return contexts == null || WarmUpThreads.isCurrent();
+    return contexts == null;
   }
 
   private TlsContexts fresh() {
@@ -208,7 +206,7 @@ public final class Tls {
 
   /** Returns what a port of this process accepts. */
   public Entry entryOf(int port) {
-    if (contexts == null) {
+    if (isOff()) {
       return Entry.PLAIN;
     }
     return port == config.get(TlsDirectives.PORT) ? Entry.TLS : otherPorts.get();
@@ -231,7 +229,7 @@ public final class Tls {
 
   /** Returns the factory for blocking connections to other servers; empty for plaintext. */
   public Optional<SSLSocketFactory> clientSockets() {
-    return contexts == null || contexts.client() == null
+    return isOff() || contexts.client() == null
         ? Optional.empty()
         : Optional.of(fresh().clientSockets().get());
   }

@@ -112,7 +112,7 @@ public final class ProxyPort implements AutoCloseable {
     this.config = config;
     this.number = config.port();
     this.replicaPort = config.replicaPort();
-    String threadName = WarmUpThreads.isCurrent() ? WarmUpThreads.NAME : "proxy";
+    String threadName = MemberContext.current().isWarmUp() ? WarmUpThreads.NAME : "proxy";
     Transport.Loops started =
         Transport.best().startEventLoops(config.eventLoops(), threadName, config.processors());
     this.transport = started.transport();

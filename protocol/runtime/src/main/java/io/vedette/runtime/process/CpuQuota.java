@@ -1,4 +1,4 @@
-package io.vedette.node.warmup;
+package io.vedette.runtime.process;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,14 +7,24 @@ import java.nio.file.Path;
 /**
  * Reads the CPU quota of this process's cgroup. The JVM reports it only rounded up to whole CPUs.
  */
-final class CpuQuota {
-  static final double NONE = Double.POSITIVE_INFINITY;
+public final class CpuQuota {
+  public static final double NONE = Double.POSITIVE_INFINITY;
+
+  /** Below this quota, optional work would take the CPU time that heartbeats need. */
+  public static final double MIN_CPUS = 0.1;
+
+  private static final double OF_PROCESS =
+      read(Path.of("/proc/self/cgroup"), Path.of("/sys/fs/cgroup"));
 
   private CpuQuota() {}
 
-  /** Returns the quota in CPUs, or {@link #NONE}. */
-  static double ofProcess() {
-    return read(Path.of("/proc/self/cgroup"), Path.of("/sys/fs/cgroup"));
+  /** Returns the quota in CPUs that the process started with, or {@link #NONE}. */
+  public static double ofProcess() {
+    return OF_PROCESS;
+  }
+
+  public static boolean isSmall() {
+    return ofProcess() < MIN_CPUS;
   }
 
   /** Returns the lowest quota of the listed cgroups and their parents. */

@@ -1,4 +1,4 @@
-package io.vedette.node.warmup;
+package io.vedette.runtime.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
