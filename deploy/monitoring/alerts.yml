@@ -241,7 +241,7 @@ groups:
           summary: '{{ $labels.subject }} has the problem {{ $labels.code }}'
           description: 'Run "vedette status" for the cause and the remedy, or look up the code in docs/RUNBOOK.md.'
       - alert: VedetteProblem
-        expr: max by (database, code, subject) (vedette_problem{job="vedette", code=~"files-damaged|save-failed|process-refused|writes-paused|disk-slow|replica-excluded|sentinel-joining|misplaced-keys|migration-stalled|data-loss|settings-differ"} == 1 unless on (database, instance) vedette_problem{job="vedette", code="no-quorum"} == 1)
+        expr: max by (database, code, subject) (vedette_problem{job="vedette", code=~"files-damaged|save-failed|process-refused|writes-paused|disk-slow|replica-excluded|sentinel-joining|sentinel-cpu-limit|misplaced-keys|migration-stalled|data-loss|settings-differ"} == 1 unless on (database, instance) vedette_problem{job="vedette", code="no-quorum"} == 1)
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -8,6 +8,7 @@ import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.process.CpuQuota;
 import io.vedette.runtime.process.MemberContext;
 import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.config.SentinelConfig;
@@ -60,7 +61,9 @@ final class ProblemCollector {
         .thenCombineAsync(
             settings.fetch(nodesAndProxies(views)),
             (byPeer, settingsByName) -> {
-              List<Problem> reported = new ArrayList<>(ownProblems(views));
+              List<Problem> reported =
+                  new ArrayList<>(
+                      CpuLimitCheck.addTo(ownProblems(views), config.name(), CpuQuota.ofProcess()));
               reported.addAll(FailedSaves.ofMember().problems(config.name()));
               reported.addAll(wire.foreignPeerProblems());
               byPeer.values().forEach(reply -> reported.addAll(ProblemQuery.decode(reply)));

@@ -20,6 +20,7 @@ import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.runtime.process.BackgroundThreads;
+import io.vedette.runtime.process.CpuQuota;
 import io.vedette.sentinel.api.CopyQuery;
 import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.api.SentinelControl;
@@ -97,7 +98,8 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
         replyTo -> new SentinelActor.GetOwnProblems(name, notices, replyTo), found::complete);
     FailedSaves failedSaves = FailedSaves.ofMember();
     return found.thenApplyAsync(
-        own -> failedSaves.encodeWith(name, own), BackgroundThreads.EXECUTOR);
+        own -> failedSaves.encodeWith(name, CpuLimitCheck.addTo(own, name, CpuQuota.ofProcess())),
+        BackgroundThreads.EXECUTOR);
   }
 
   @Override
