@@ -9,6 +9,7 @@ without_tool='Tests that need it are skipped, or fail if CI=true.'
 install_test_tools() {
   install_from_debian "$1"
   unpack_from_debian redis 'redis-server redis-cli redis-benchmark redis-check-aof redis-check-rdb' redis-server redis-tools
+  unpack_from_debian shellcheck shellcheck shellcheck
   [ "$1" != quick ] || return 0
   unpack_from_debian haproxy haproxy haproxy
   has_php_service || unpack_from_debian php php "${php_packages[@]}"

@@ -73,6 +73,7 @@ run_tests() {
 explore() {
   local argument
   case ${1:-} in -h | --help) print_test_usage; return ;; esac
+  # shellcheck disable=SC2016 # The single quotes are inside double quotes.
   [[ ${1:-} =~ ^[1-9][0-9]{0,5}$ ]] ||
     die "--explore needs a whole number of minutes from 1 to 999999, for example --explore 30${1:+ (got '$1')}"
   for argument in "${@:2}"; do
@@ -120,9 +121,10 @@ build_test_packages() {
     sort -z | xargs -0 cksum | cksum)"
   [ "$(cat "$test_packages/inputs" 2>/dev/null)" != "$inputs" ] || return 0
   rm -rf "$test_packages"
-  env -u VEDETTE_AOT VEDETTE_BUILD=never "$launcher" package "${options[@]}" "$test_packages" 9>&- &&
-    mkdir "$test_packages/installed" && tar -xzf "$test_packages"/*.tar.gz --strip-components=1 -C "$test_packages/installed" ||
+  env -u VEDETTE_AOT VEDETTE_BUILD=never "$launcher" package "${options[@]}" "$test_packages" 9>&- ||
     die "could not build the packages for the tests"
+  mkdir "$test_packages/installed"
+  tar -xzf "$test_packages"/*.tar.gz --strip-components=1 -C "$test_packages/installed" || die "could not unpack the tarball for the tests"
   printf '%s' "$inputs" >"$test_packages/inputs"
 }
 

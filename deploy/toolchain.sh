@@ -28,6 +28,7 @@ jdk_major() {
   return 1
 }
 
+# shellcheck disable=SC2034 # launch.sh reads java_home.
 find_java() {
   local home on_path major installed=
   # conda-forge's JDK comes last, because its packages are larger.

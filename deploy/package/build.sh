@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154
 # Implements `deploy/vedette package`: builds a relocatable tarball with the jars, a minimal Java runtime and startup
 # caches. Sourced by deploy/vedette, whose variables it uses.
 
@@ -10,8 +10,7 @@ build_package() {
   local deb=no out version arch name directory
   [ "${1:-}" = --deb ] && { deb=yes; shift; }
   out=${1:-$target}
-  [ $# -le 1 ] && [ "${out#-}" = "$out" ] ||
-    die "usage: deploy/vedette package [--deb] [DIRECTORY]   (default: deploy/target)"
+  [[ $# -le 1 && $out != -* ]] || die "usage: deploy/vedette package [--deb] [DIRECTORY]   (default: deploy/target)"
   # The package must be readable by all users.
   umask 022
   mkdir -p "$out" && out=$(cd "$out" && pwd) || exit
@@ -165,5 +164,6 @@ build_deb() {
 # DIRECTORY NAME FILE
 pack() {
   tar -C "$1" --sort=name --owner=0 --group=0 --numeric-owner --mode=u+rw,go+r,go-w,a+X -cf - "$2" |
-    gzip -n >"$3.new" && mv "$3.new" "$3" || die "could not pack $3"
+    gzip -n >"$3.new" && mv "$3.new" "$3" && return
+  die "could not pack $3"
 }

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154
 # Starts the JVM for a command. The launchers of the checkout and of the package source this file after they set:
 #
 #   home        the parent of the launcher's directory
@@ -50,14 +50,15 @@ archive_classes() (
   shift
   # Class IDs differ between the lists.
   sed 's/ id: [0-9]*$//' "${@/%/.aot}" | awk '!/ source: / && !seen[$0]++' >"$role.classes"
-  export VEDETTE_JVM_OPTS="${VEDETTE_JVM_OPTS:-} -Xshare:dump -XX:SharedClassListFile=$role.classes -XX:SharedArchiveFile=$role.jsa"
-  VEDETTE_BUILD=never VEDETTE_AOT=never "$launcher" "$role" && rm "$role.classes"
+  VEDETTE_JVM_OPTS="${VEDETTE_JVM_OPTS:-} -Xshare:dump -XX:SharedClassListFile=$role.classes -XX:SharedArchiveFile=$role.jsa" \
+    VEDETTE_BUILD=never VEDETTE_AOT=never "$launcher" "$role" && rm "$role.classes"
 )
 
 # Sets memory_limit to the bytes that this process may use, or to 0 if there is no limit. Fails if the user sizes the heap.
 # The arguments replace /proc and /sys/fs/cgroup in tests.
+# shellcheck disable=SC2120
 find_memory_limit() {
-  local proc=${1:-/proc} mount=${2:-/sys/fs/cgroup} word controllers path group file=memory.max bytes= total_kb=0 bits=0
+  local proc=${1:-/proc} mount=${2:-/sys/fs/cgroup} word controllers path group file=memory.max bytes='' total_kb=0 bits=0
   memory_limit=0
   for word in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${VEDETTE_JVM_OPTS:-}; do
     case $word in
@@ -83,7 +84,7 @@ find_memory_limit() {
 
 # Tests whether the arguments of a server or node, its configuration, or a file which that includes set maxmemory.
 sets_maxmemory() {
-  local text= file
+  local text='' file
   [ "${1:-}" != --config ] || shift
   if [ "${1:-}" = - ] || [ "${*: -1}" = - ]; then
     # Standard input can be read only once, so the process gets a copy.
@@ -240,7 +241,11 @@ run() {
   # shellcheck disable=SC2086
   set -- "$java_home/bin/java" "${jvm[@]}" ${VEDETTE_JVM_OPTS:-} "-Dvedette.home=$home" -cp "$class_path" "$main" "$@"
   # A daemon and cli need the exact command line (ProcessCommandLine).
-  [ -r /proc/self/cmdline ] || export VEDETTE_COMMAND_LINE="$(printf '%s\0' "$@" | base64)"
+  if [ ! -r /proc/self/cmdline ]; then
+    VEDETTE_COMMAND_LINE=$(printf '%s\0' "$@" | base64)
+    export VEDETTE_COMMAND_LINE
+  fi
+  # shellcheck disable=SC2093 # With execfail, the shell continues if exec fails.
   exec "$@"
   die "cannot execute $java_home/bin/java: it needs Linux with glibc (not musl, as in Alpine) and the CPU architecture that it was built for"
 }

@@ -10,6 +10,7 @@ cp opt/*/share/image/Containerfile .
 version=$(sed -n 's/^version: //p' ../chart/Chart.yaml)
 
 # Copying the licenses of all the machine's packages would take long.
+# shellcheck disable=SC2016 # The inner shell expands $build.
 sed -n '/^RUN /,/^$/p' Containerfile |
   sed -E -e '/^ *#/d; s/^RUN //; s#/usr/share/doc/\*/copyright##' -e 's# /(image|opt/vedette-)# "$build"/\1#g' |
   build=$PWD sh
