@@ -16,7 +16,8 @@ build_package() {
   mkdir -p "$out" && out=$(cd "$out" && pwd) || exit
   [ $deb = no ] || type -P dpkg-deb >/dev/null || die "--deb needs dpkg-deb; install the package dpkg"
   find_jars
-  version=${jars[0]##*/vedette-deploy-}
+  version=${jars[*]: -1}
+  version=${version##*/vedette-deploy-}
   version=${version%.jar}
   arch=$(uname -m)
   name=vedette-$version-linux-$arch

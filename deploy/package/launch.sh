@@ -6,7 +6,9 @@
 #   caches      the directory of the JVM startup caches
 #   java_home   the Java runtime
 #   natives     where native libraries may be unpacked; unset if they are unpacked already
-#   jars        all jars, Vedette's first. The order must be stable, because a startup cache is valid for only one order
+#   jars        all jars. The order must be stable, because a startup cache is valid for only one order
+#
+# A checkout also sets library_archive, the class archive for the roles that have no startup cache.
 
 # The JVM decodes file names with the locale's encoding, so non-ASCII names need a UTF-8 locale.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in
@@ -171,18 +173,29 @@ use_cache() {
   local cache=$caches/$1.aot record=AOTCacheOutput use=AOTCache
   case $1 in
     server | node | proxy) cache=$caches/${1/proxy/node}.jsa record=DumpLoadedClassList use=SharedArchiveFile ;;
+    # The demo has a sentinel's collector and class path.
+    demo) cache=$caches/sentinel.aot ;;
   esac
   if [ -n "${VEDETTE_AOT_OUT:-}" ]; then
     jvm+=("-XX:$record=$VEDETTE_AOT_OUT")
     unset VEDETTE_AOT_OUT
-  elif [ "${VEDETTE_AOT:-}" != never ] && [ -f "$cache" ] && is_current "$cache"; then
-    # Two defaults slow the start: relocating the cache, and recompiling every method that the training run compiled.
-    jvm+=("-XX:$use=$cache" -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-AOTReplayTraining
-      "-Xlog:aot*=off" "-Xlog:cds*=off" "-Xlog:class+path*=off")
-    # The JVM crashes on a corrupt cache unless it verifies the checksums. It also runs the cache's machine code
-    # (adapters) without checking that this CPU has the instructions of the one that recorded it.
-    jvm+=(-XX:+VerifySharedSpaces -XX:-AOTAdapterCaching)
+    return
   fi
+  [ "${VEDETTE_AOT:-}" != never ] || return 0
+  if [ -f "$cache" ] && is_current "$cache"; then
+    jvm+=("-XX:$use=$cache")
+  elif [ -f "${library_archive:-}" ]; then
+    # ZGC has no compressed pointers, so the roles with another collector can share the archive only without them.
+    jvm+=("-XX:SharedArchiveFile=$library_archive" -XX:-UseCompressedOops)
+  else
+    return 0
+  fi
+  # Two defaults slow the start: relocating the cache, and recompiling every method that the training run compiled.
+  jvm+=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-AOTReplayTraining
+    "-Xlog:aot*=off" "-Xlog:cds*=off" "-Xlog:class+path*=off")
+  # The JVM crashes on a corrupt cache unless it verifies the checksums. It also runs the cache's machine code
+  # (adapters) without checking that this CPU has the instructions of the one that recorded it.
+  jvm+=(-XX:+VerifySharedSpaces -XX:-AOTAdapterCaching)
 }
 
 # Sets class_path for a role.
