@@ -128,7 +128,11 @@ public final class MembershipAdapter {
     wire.queries()
         .answer(
             PERMIT,
-            _ -> completedFuture(membership.isStarted ? membership.grant() : PERMIT_DENIED));
+            _ ->
+                completedFuture(
+                    membership.isStarted || !membership.mayStart
+                        ? membership.grant()
+                        : PERMIT_DENIED));
     CoordinatedShutdown.get(process)
         .addTask(CoordinatedShutdown.PhaseClusterLeave(), "leave", membership::leave);
     if (membership.mayStart) {
@@ -301,9 +305,10 @@ public final class MembershipAdapter {
           new MembershipEvent.Changed(control, uid, attributes, "", MemberState.LEFT));
       member.ifPresent(local -> local.downWhenUnreachable(control, uid));
     }
+    // The other sentinels would wait for one that has not joined yet to form the cluster.
     return member
         .map(local -> local.contains(control, uid) ? Answer.INCLUDED : Answer.EXCLUDED)
-        .orElse(Answer.NOT_JOINED);
+        .orElse(mayStart ? Answer.NOT_JOINED : Answer.NO_ANSWER);
   }
 
   private void onAnswers(MemberSystemAdapter member, List<Answer> answers) {

@@ -25,7 +25,7 @@ class TakeoverServerTest {
   private static final List<String> BIND = List.of("127.0.0.1");
 
   @TempDir private Path directory;
-  private final List<String> muxPorts = new CopyOnWriteArrayList<>();
+  private final List<String> sockets = new CopyOnWriteArrayList<>();
   private Endpoint control;
   private Process successor;
 
@@ -56,10 +56,10 @@ class TakeoverServerTest {
       throws Exception {
     PeerAuthentication admission = admission(hasSecret);
     try (ControlTransport old = ControlTransport.open(control, BIND, 1, admission)) {
-      old.allowTakeover(muxPorts::add);
+      old.allowTakeover(sockets::add);
       assertThat(TakeoverClient.replace(control, BIND, admission, "door", successor.pid()))
           .contains(ProcessHandle.current());
-      assertThat(muxPorts).containsExactly("door");
+      assertThat(sockets).containsExactly("door");
       assertThat(old.hasYielded()).isTrue();
       ControlTransport.open(control, BIND, 2, admission).close();
       successor.destroyForcibly();
