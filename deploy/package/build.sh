@@ -15,6 +15,8 @@ build_package() {
   umask 022
   mkdir -p "$out" && out=$(cd "$out" && pwd) || exit
   [ $deb = no ] || type -P dpkg-deb >/dev/null || die "--deb needs dpkg-deb; install the package dpkg"
+  # A commit during the packaging must not change the jars' timestamps, which would invalidate the startup caches.
+  SOURCE_DATE_EPOCH=$(source_time)
   find_jars
   version=${jars[*]: -1}
   version=${version##*/vedette-deploy-}
