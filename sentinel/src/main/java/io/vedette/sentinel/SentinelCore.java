@@ -2,6 +2,7 @@ package io.vedette.sentinel;
 
 import io.vedette.backup.schedule.BackupStatus;
 import io.vedette.control.MembershipEvent;
+import io.vedette.control.ObsoleteLevelGuard;
 import io.vedette.control.message.Accepted;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CancelMigrations;
@@ -102,6 +103,7 @@ public final class SentinelCore {
   private final TopologyPublisher publisher;
   private final PendingChanges changes;
   private final OutageRecorder outages = new OutageRecorder();
+  private final ObsoleteLevelGuard levelGuard = new ObsoleteLevelGuard();
   private final Outbox out = new Outbox();
   private final WriteAhead writeAhead = new WriteAhead();
   private Optional<Leader> leader = Optional.empty();
@@ -137,7 +139,9 @@ public final class SentinelCore {
 
   public List<Effect> onMessage(ToSentinel message, long nowMs) {
     updateTilt(nowMs);
-    if (!monitor.releases().admits(message, nowMs, out)) {
+    boolean isAdmitted = monitor.releases().admits(message, nowMs, out);
+    checkLevel(message.from(), nowMs);
+    if (!isAdmitted) {
       return effects(nowMs);
     }
     switch (message) {
@@ -152,14 +156,14 @@ public final class SentinelCore {
       }
       case RequestVote m -> {
         forwardCancel();
-        election.onRequestVote(m, unfit().or(() -> recovery.rejection(m)), nowMs, out);
+        election.onRequestVote(m, unfit(nowMs).or(() -> recovery.rejection(m)), nowMs, out);
       }
       case Vote m -> election.onVote(m, nowMs, out);
       case Propose m -> {
         if (monitor.sentinels().isKnown(m.from())) {
           changes.onPropose(m, nowMs);
         }
-        if (acceptor.onPropose(m, unfit().or(() -> recovery.rejection(m)), nowMs, out)) {
+        if (acceptor.onPropose(m, unfit(nowMs).or(() -> recovery.rejection(m)), nowMs, out)) {
           election.onLeaderActive(m.topology().version().epoch(), nowMs);
         }
       }
@@ -190,16 +194,42 @@ public final class SentinelCore {
     return effects(nowMs);
   }
 
+  /** Exits if an earlier release keeps running the cluster at an obsolete feature level. */
+  private void checkLevel(Endpoint sender, long nowMs) {
+    Topology known = knownTopology();
+    if (known.hasObsoleteLevel()) {
+      monitor
+          .releases()
+          .earlierProcessAt(sender)
+          .flatMap(name -> levelGuard.onMessage(name, known.featureLevel(), nowMs))
+          .ifPresent(reason -> out.add(new Effect.Fail(reason)));
+    }
+  }
+
+  private Topology knownTopology() {
+    return recovery.offered().orElse(ledger.committed());
+  }
+
+  /**
+   * Returns whether the journal must stay as it is. An obsolete level is raised only after a full
+   * stop, because a hold has promised the running processes a rollback.
+   */
+  private boolean awaitsFullStop(Topology topology, long nowMs) {
+    return topology.hasObsoleteLevel() && monitor.releases().mayEarlierReleaseRun(nowMs);
+  }
+
   private void onTopologyUpdate(TopologyUpdate update, long nowMs) {
-    if (recovery.onOffered(update, nowMs)) {
-      learn(update.topology(), Optional.of(update.from()), nowMs);
-    } else {
+    if (!recovery.onOffered(update, nowMs)) {
       catchUp(update.from(), nowMs);
+    } else if (!awaitsFullStop(update.topology(), nowMs)) {
+      learn(update.topology(), Optional.of(update.from()), nowMs);
     }
   }
 
   private void catchUp(Endpoint peer, long nowMs) {
-    recovery.catchUp(out).ifPresent(topology -> learn(topology, Optional.of(peer), nowMs));
+    if (!awaitsFullStop(knownTopology(), nowMs)) {
+      recovery.catchUp(out).ifPresent(topology -> learn(topology, Optional.of(peer), nowMs));
+    }
   }
 
   private void onAnnounce(Announce heartbeat, long nowMs) {
@@ -273,7 +303,9 @@ public final class SentinelCore {
     }
     resyncTracker.tick(ledger.committed(), monitor, nowMs, out);
     boolean mustAct =
-        tickScheduler.isReviewDue(nowMs) || reconciler.hasPendingRequest() || unfit().isPresent();
+        tickScheduler.isReviewDue(nowMs)
+            || reconciler.hasPendingRequest()
+            || unfit(nowMs).isPresent();
     List<Effect> effects = mustAct ? act(nowMs) : effects(nowMs);
     tickScheduler.ticked(nowMs);
     monitor.expectSleep(tickScheduler.dueMs() - nowMs);
@@ -486,7 +518,10 @@ public final class SentinelCore {
   }
 
   /** Returns why this sentinel must not vote, run for election or accept proposals right now. */
-  private Optional<VoteRejection> unfit() {
+  private Optional<VoteRejection> unfit(long nowMs) {
+    if (awaitsFullStop(knownTopology(), nowMs)) {
+      return Optional.of(VoteRejection.OBSOLETE_LEVEL);
+    }
     if (tilt.isActive()) {
       return Optional.of(VoteRejection.TILTED);
     }
@@ -500,13 +535,13 @@ public final class SentinelCore {
     }
     monitor.evaluateHealth(tilt.isActive(), nowMs, out);
     writeAhead.reportStall(nowMs, out);
-    if (unfit().isPresent()) {
+    if (unfit(nowMs).isPresent()) {
       endLeadership();
       election.stepDown(nowMs, 0);
     } else {
       runElectionAndLeader(nowMs);
     }
-    if (unfit().isPresent()
+    if (unfit(nowMs).isPresent()
         || !(election.state() instanceof ElectionState.Following)
         || ledger.committed().isNone()
         || !ledger.committed().moves().isEmpty()) {

@@ -10,6 +10,7 @@ import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.process.MemberContext;
 import io.vedette.sentinel.api.SentinelPort;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
@@ -36,6 +37,7 @@ import org.slf4j.LoggerFactory;
 final class SentinelEffectsAdapter implements SentinelActor.World {
   private static final Logger LOG = LoggerFactory.getLogger("Sentinel");
 
+  private final MemberContext member = MemberContext.current();
   private final ControlTransport wire;
   private final MembershipAdapter membership;
   private final EventLoop loop;
@@ -109,6 +111,10 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
       case Effect.Stop _ -> {
         LOG.info("Stopping, because this sentinel was removed from the database");
         shutdown.run();
+      }
+      case Effect.Fail(String reason) -> {
+        LOG.error("{}", reason);
+        member.halt(1);
       }
       case Effect.Emit(SentinelEvent event) -> {
         LOG.info("{}", event);

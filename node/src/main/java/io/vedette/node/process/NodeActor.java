@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.vedette.control.ObsoleteLevelGuard;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.CatchUp;
 import io.vedette.control.message.ClusterStatus;
@@ -128,6 +129,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   private final EndpointDirectory directory;
   private final Consumer<Topology> topologyListener;
   private final TimerScheduler<Command> timers;
+  private final ObsoleteLevelGuard levelGuard = new ObsoleteLevelGuard();
   private final NodeCapacity capacity = new NodeCapacity();
   private final Map<String, HostedCopy> copies = new HashMap<>();
 
@@ -209,6 +211,9 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   @Override
   public Behavior<Command> onMessage(Command command) throws Exception {
     switch (command) {
+      case Received(TopologyUpdate update) when isObsolete(update.topology()) -> {
+        return onObsolete(update);
+      }
       case Received(ToMember message) -> onReceived(message);
       case Tick.ANNOUNCE -> onAnnounceTick();
       case Tick.LEAVE -> sendLeaveRequest();
@@ -266,6 +271,20 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
       case ClusterStatus status -> directory.onStatus(status);
       case TopologyUpdate update -> onOffered(update);
     }
+  }
+
+  /** A sentinel that is behind this node gets the stored topology, whatever its level. */
+  private boolean isObsolete(Topology offered) {
+    return offered.hasObsoleteLevel() && !stored.stamp().supersedes(offered.stamp());
+  }
+
+  private Behavior<Command> onObsolete(TopologyUpdate update) {
+    Optional<String> exit =
+        topology.isNone()
+            ? levelGuard.onTopology(update, ShardClock.SYSTEM.monotonicMs())
+            : Optional.empty();
+    exit.ifPresent(LOG::error);
+    return exit.isPresent() ? Behaviors.stopped() : this;
   }
 
   private void onOffered(TopologyUpdate update) throws Exception {

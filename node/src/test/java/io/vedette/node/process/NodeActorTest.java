@@ -3,6 +3,7 @@ package io.vedette.node.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.Done;
+import akka.actor.Cancellable;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
@@ -17,6 +18,8 @@ import io.vedette.node.subsystem.control.StoredTopology;
 import io.vedette.node.subsystem.control.endpoint.EndpointDirectory;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
@@ -95,7 +98,40 @@ class NodeActorTest {
                         List.of(
                             new CopyLocation("node-0", new Endpoint("127.0.0.1", 7000), CONTROL))))
             .toList();
-    return new TopologyUpdate(CONTROL, new Topology(new TopologyVersion(epoch, 1), shards));
+    return atLevel(new Topology(new TopologyVersion(epoch, 1), shards), FeatureLevel.SUPPORTED);
+  }
+
+  private static TopologyUpdate atLevel(Topology topology, FeatureLevel level) {
+    return new TopologyUpdate(
+        CONTROL, topology.withSentinels(SentinelGroup.NONE.withFeatureLevel(level)));
+  }
+
+  @Test
+  void aNodeIgnoresASentinelThatHasMissedTheRaiseOfAnObsoleteLevel() {
+    ActorRef<NodeActor.Command> node = spawn();
+
+    node.tell(new NodeActor.Received(atLevel(shards(2, 1).topology(), new FeatureLevel(4))));
+    node.tell(new NodeActor.Received(shards(1, 2)));
+
+    awaited.expectMessage("shard-0 after 1 starts");
+  }
+
+  @Test
+  void aNodeStopsWithoutStartingACopyIfTheLevelStaysObsolete() {
+    ActorRef<NodeActor.Command> node = spawn();
+    TopologyUpdate update = atLevel(shards(1, 1).topology(), new FeatureLevel(4));
+    Cancellable repeated =
+        kit.scheduler()
+            .scheduleWithFixedDelay(
+                Duration.ZERO,
+                Duration.ofMillis(100),
+                () -> node.tell(new NodeActor.Received(update)),
+                kit.system().executionContext());
+
+    happened.expectTerminated(node, Duration.ofMinutes(1));
+
+    repeated.cancel();
+    assertThat(startedCopies).hasValue(0);
   }
 
   private ActorRef<NodeActor.Command> spawn() {
@@ -199,8 +235,7 @@ class NodeActorTest {
   private static Topology withoutThisNode(long epoch) {
     Topology all = shards(2, epoch).topology();
     CopyLocation other = new CopyLocation("node-1", new Endpoint("127.0.0.1", 7100), CONTROL);
-    return new Topology(
-        all.version(),
+    return all.withShards(
         all.shards().stream()
             .map(
                 shard -> shard.withCopy(other).withMaster("node-1", 1, epoch).withoutCopy("node-0"))

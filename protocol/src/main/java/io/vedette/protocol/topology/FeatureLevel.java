@@ -43,8 +43,27 @@ public record FeatureLevel(int number) {
   /** The highest level that the previous release supports. */
   public static final FeatureLevel PREVIOUS_RELEASE = RELEASE_0_10;
 
+  /**
+   * The lowest level at which this release serves. It still reads what lower levels have stored.
+   */
+  public static final FeatureLevel MIN_SERVING = RELEASE_0_10;
+
+  /** What the operator of a cluster with an {@linkplain #isObsolete obsolete} level can do. */
+  public static final String OBSOLETE_REMEDY =
+      "run 'vedette upgrade finish' with all processes on release "
+          + MIN_SERVING.oldestRelease()
+          + ", or stop all processes before you upgrade";
+
   public boolean isAtLeast(FeatureLevel other) {
     return number >= other.number;
+  }
+
+  public boolean isObsolete() {
+    return !isAtLeast(MIN_SERVING);
+  }
+
+  public String describeObsolete() {
+    return "feature level " + this + ", and a rolling upgrade needs level " + MIN_SERVING;
   }
 
   /**

@@ -116,6 +116,11 @@ public record SentinelGroup(
     return withSetting(FEATURE_LEVEL, level.number());
   }
 
+  /** Raises an obsolete feature level, also during a hold. */
+  public SentinelGroup withServingLevel() {
+    return featureLevel().isObsolete() ? withFeatureLevel(FeatureLevel.MIN_SERVING) : this;
+  }
+
   public boolean redirectsForeignKeys() {
     return settings.containsKey(REDIRECT_FOREIGN_KEYS);
   }

@@ -109,6 +109,11 @@ public record Topology(
     return sentinels.featureLevel();
   }
 
+  /** Returns whether the level must be raised before a node or proxy may use this topology. */
+  public boolean hasObsoleteLevel() {
+    return !isNone() && featureLevel().isObsolete();
+  }
+
   public boolean isNone() {
     return shards.isEmpty();
   }

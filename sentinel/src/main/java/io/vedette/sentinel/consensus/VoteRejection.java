@@ -4,6 +4,7 @@ package io.vedette.sentinel.consensus;
 public enum VoteRejection {
   TILTED("this sentinel is in TILT mode"),
   DISK_STALLED("this sentinel's disk is stalled"),
+  OBSOLETE_LEVEL("the feature level is obsolete, and an earlier release may still be running"),
   OLD_EPOCH("this sentinel has already taken part in a later epoch"),
   VOTED("this sentinel has already voted for another candidate in this epoch"),
   OLD_TOPOLOGY("this sentinel has already accepted a newer topology"),

@@ -56,6 +56,9 @@ public sealed interface Effect {
   /** Stops the process, because this sentinel was removed from the voters. */
   record Stop() implements Effect {}
 
+  /** Logs the reason, and ends the process with status 1. */
+  record Fail(String reason) implements Effect {}
+
   /** Asks the process at this control address to join the cluster membership without delay. */
   record InviteMember(Endpoint control) implements Effect {}
 }

@@ -121,7 +121,11 @@ public final class GroupChanges {
     SentinelGroup lost = electorate.accepted();
     electorate.force(
         new SentinelGroup(
-            running, lost.changes() + 1, new TopologyVersion(ledger.epoch(), 0), lost.settings()));
+                running,
+                lost.changes() + 1,
+                new TopologyVersion(ledger.epoch(), 0),
+                lost.settings())
+            .withServingLevel());
     requestedMs = monitor.journalLatency().requestClockMs(nowMs);
     return Optional.empty();
   }

@@ -8,7 +8,6 @@ import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.RequestVote;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteState;
@@ -550,17 +549,13 @@ public final class Leader {
                 new TopologyVersion(epoch, 0), nodes, config.shards(), config.replicas())
             .withSite(config.isStandby() ? SiteState.NEW_STANDBY : SiteState.INITIAL)
             .withPlacement(config.placement());
-    // The level excludes the processes that cannot apply the rules.
-    FeatureLevel level = monitor.releases().initialLevel();
-    if (config.placement().hasRules() && !level.isAtLeast(FeatureLevel.RELEASE_0_9)) {
-      level = FeatureLevel.RELEASE_0_9;
-    }
+
     // The incarnation is a random number, so it can serve as the database ID.
     return created
         .withDatabaseId(config.incarnation() | 1)
         .withSentinels(
             AgreedSetting.ofNewDatabase(reconciler.groupChanges().current(nowMs))
-                .withFeatureLevel(level));
+                .withFeatureLevel(monitor.releases().initialLevel()));
   }
 
   private Optional<Topology> propose(
@@ -569,7 +564,8 @@ public final class Leader {
       return Optional.empty();
     }
     revision++;
-    SentinelGroup group = monitor.electorate().forced().orElse(topology.sentinels());
+    SentinelGroup group =
+        monitor.electorate().forced().orElse(topology.sentinels()).withServingLevel();
     Topology proposed = topology.withSentinels(group).at(new TopologyVersion(epoch, revision));
     TopologyProposal next =
         new TopologyProposal(

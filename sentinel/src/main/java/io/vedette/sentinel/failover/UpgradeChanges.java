@@ -77,6 +77,9 @@ final class UpgradeChanges {
     if (requested.isPresent()) {
       return Optional.of(requested.get().applyTo(group));
     }
+    if (group.featureLevel().isObsolete()) {
+      return Optional.of(group.withServingLevel());
+    }
     boolean isDue =
         !group.featureLevel().isAtLeast(FeatureLevel.SUPPORTED)
             && !group.isUpgradeHeld()

@@ -242,7 +242,7 @@ public final class HealthMonitor {
       statusSender.onAnnounce(announce, nowMs, out);
     }
     members.onAnnounce(announce, nowMs);
-    if ((isOutdated(announce.known()) || members.isForeign(announce)) && electorate.isMember()) {
+    if ((isOutdated(announce.known()) || members.isForeign(announce)) && mayPublish()) {
       TopologyUpdate update = new TopologyUpdate(config.control(), ledger.committed());
       if (announce.role() == Role.PROXY) {
         out.toProxy(announce.from(), update);
@@ -262,10 +262,15 @@ public final class HealthMonitor {
         before == null
             || !before.version.equals(current)
             || nowMs - before.atMs >= RESEND_INTERVAL_MS;
-    if (isDue && electorate.isMember()) {
+    if (isDue && mayPublish()) {
       lastSent.put(node, new Told(current, nowMs));
       out.toNode(node, new TopologyUpdate(config.control(), ledger.committed()));
     }
+  }
+
+  /** A node or proxy takes an obsolete level as the sign of a sentinel of an earlier release. */
+  private boolean mayPublish() {
+    return electorate.isMember() && !ledger.committed().hasObsoleteLevel();
   }
 
   private boolean isOutdated(TopologyVersion known) {

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -123,6 +124,17 @@ public final class MemberReleases {
   /** Returns whether the process at this control address is known not to support the level. */
   public boolean isOlderThan(FeatureLevel level, Endpoint control) {
     return old.containsKey(control) && !old.get(control).release.featureLevel().isAtLeast(level);
+  }
+
+  /** Returns whether a process of an earlier release runs, or may not have been heard yet. */
+  public boolean mayEarlierReleaseRun(long nowMs) {
+    return nowMs - startMs < Members.FRESH_MS
+        || old.values().stream().anyMatch(it -> nowMs - it.heardMs < Members.FRESH_MS);
+  }
+
+  /** Returns the name of the process at this control address, if it runs an earlier release. */
+  public Optional<String> earlierProcessAt(Endpoint control) {
+    return Optional.ofNullable(old.get(control)).map(Sender::name);
   }
 
   /** Describes the running processes that are too old for the committed level. */

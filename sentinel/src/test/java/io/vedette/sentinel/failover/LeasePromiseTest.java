@@ -78,7 +78,8 @@ class LeasePromiseTest {
 
   @Test
   void aSentinelThatRestartsWithAShorterTimeoutHonorsItsLongerGrants() {
-    SentinelGroup group = SentinelGroup.NONE.withSetting("down-after-milliseconds", 3_000);
+    SentinelGroup group =
+        SentinelGroup.NONE.withServingLevel().withSetting("down-after-milliseconds", 3_000);
     ledger.accept(
         new Topology(new TopologyVersion(1, 1), List.of(SOURCE, shard(1))).withSentinels(group));
     ledger.commit(ledger.accepted());

@@ -230,6 +230,7 @@ final class LargeCluster {
               Effect.RecordOutages _,
               Effect.Explain _,
               Effect.Stop _,
+              Effect.Fail _,
               Effect.DownMember _,
               Effect.InviteMember _ -> {}
         }

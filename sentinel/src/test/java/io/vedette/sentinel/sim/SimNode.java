@@ -1,5 +1,7 @@
 package io.vedette.sentinel.sim;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.vedette.control.lease.HeartbeatResponder;
 import io.vedette.control.lease.SuspendAwareClock;
 import io.vedette.control.message.Announce;
@@ -190,6 +192,9 @@ final class SimNode extends Process {
         // The codec rejects the message.
       }
       case TopologyUpdate(Endpoint from, Topology topology) -> {
+        assertThat(topology.hasObsoleteLevel() && !stored.stamp().supersedes(topology.stamp()))
+            .as("a node would exit for the level of " + topology.version())
+            .isFalse();
         if (topology.isNone() || stored.stamp().supersedes(topology.stamp())) {
           toSentinel(from, new TopologyUpdate(control, stored));
         } else if (!missesTopologies) {

@@ -48,6 +48,9 @@ final class SimSentinel extends Process {
   private List<LedgerEvent> writing = List.of();
   SentinelCore core;
 
+  /** Why the sentinel has exited by itself; empty if it has not. */
+  String failure = "";
+
   SimSentinel(Cluster cluster, SentinelConfig config) {
     super(cluster.world, config.control(), 1.0);
     this.cluster = cluster;
@@ -181,6 +184,10 @@ final class SimSentinel extends Process {
           changes.forEach(it -> history.add(new HistoryEntry(world.nowMs(), isLeader, it)));
       case Effect.DownMember(var member) -> cluster.membership.downIfDead(member);
       case Effect.InviteMember(var member) -> cluster.membership.invited.add(member);
+      case Effect.Fail(String reason) -> {
+        failure = reason;
+        later(1, this::crash);
+      }
       case Effect.Stop _ -> later(1 + world.random.nextInt(300), this::crash);
       case Effect.Publish _, Effect.Explain _ -> {}
     }

@@ -14,12 +14,16 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.consensus.LedgerCodec;
 import io.vedette.sentinel.consensus.LedgerEvent;
+import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.failover.UpgradeStep;
 import io.vedette.sentinel.monitor.MemberReleases;
 import io.vedette.testkit.Seeds;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +38,8 @@ class UpgradeSimTest {
                   .split(" "))
           .map(Chaos.Fault::valueOf)
           .toList();
+  private static final ProcessRelease PREVIOUS =
+      new ProcessRelease("0.10.0", FeatureLevel.PREVIOUS_RELEASE);
   private static final Endpoint PROXY = new Endpoint("proxy", 1);
 
   private Cluster cluster;
@@ -41,11 +47,11 @@ class UpgradeSimTest {
   /** Starts a cluster whose nodes run the previous release. */
   private void start(long seed) {
     cluster = new Cluster(seed, 3, 3, 2, 2);
-    cluster.nodes.values().forEach(node -> node.release = ProcessRelease.RELEASE_0_6);
+    cluster.nodes.values().forEach(node -> node.release = PREVIOUS);
     cluster.startAll();
     assertThat(cluster.awaitHealthy(10_000)).isNotNegative();
     cluster.world.runFor(5_000);
-    assertThat(level()).isEqualTo(FeatureLevel.RELEASE_0_6);
+    assertThat(level()).isEqualTo(FeatureLevel.PREVIOUS_RELEASE);
   }
 
   private FeatureLevel level() {
@@ -135,7 +141,7 @@ class UpgradeSimTest {
                     2,
                     1,
                     cluster.topology().version())
-                .withNotices(Notices.NONE.withRelease(ProcessRelease.RELEASE_0_6)));
+                .withNotices(Notices.NONE.withRelease(PREVIOUS)));
     assertThat(reshard().orElseThrow().reason()).contains("upgrade", "s:2");
   }
 
@@ -145,14 +151,14 @@ class UpgradeSimTest {
     assertThat(reshard()).isEmpty();
     cluster.world.runFor(10_000);
     assertThat(cluster.topology().hasMoved()).isTrue();
-    assertThat(level()).isEqualTo(FeatureLevel.RELEASE_0_6);
+    assertThat(level()).isEqualTo(FeatureLevel.PREVIOUS_RELEASE);
   }
 
   @Test
   void aRollbackCancelsAFirstReshardThatIsOnlyPlanned() {
     startHeldUpgrade();
     assertThat(reshard()).isEmpty();
-    cluster.nodes.values().forEach(node -> node.release = ProcessRelease.RELEASE_0_6);
+    cluster.nodes.values().forEach(node -> node.release = PREVIOUS);
     cluster.world.runFor(10_000);
     assertThat(cluster.topology().moves()).isEmpty();
     assertThat(cluster.topology().shards()).hasSize(2);
@@ -162,8 +168,8 @@ class UpgradeSimTest {
   void theLevelRisesWhenTheLastNodeIsUpgraded() {
     start(1);
     restart(ProcessRelease.OWN, "node-1", "node-2");
-    assertThat(report().upgradeObstacles()).containsExactly("node-3 runs release 0.6.0");
-    assertThat(level()).isEqualTo(FeatureLevel.RELEASE_0_6);
+    assertThat(report().upgradeObstacles()).containsExactly("node-3 runs release 0.10.0");
+    assertThat(level()).isEqualTo(FeatureLevel.PREVIOUS_RELEASE);
     restart(ProcessRelease.OWN, "node-3");
     assertThat(level()).isEqualTo(FeatureLevel.SUPPORTED);
     assertThat(sentinel(2).events).filteredOn(it -> it.name().equals("+feature-level")).hasSize(1);
@@ -178,16 +184,16 @@ class UpgradeSimTest {
     cluster.world.runFor(2 * MemberReleases.REMEMBERED_MS);
     assertThat(report().upgradeObstacles())
         .containsExactly("node-3 is not running", "sentinel-3 (s:3) is not running");
-    assertThat(level()).isEqualTo(FeatureLevel.RELEASE_0_6);
+    assertThat(level()).isEqualTo(FeatureLevel.PREVIOUS_RELEASE);
   }
 
   @Test
   void anOldProxyThatOnlyOneSentinelHasHeardPreventsTheRaiseForAMinute() {
     start(1);
-    announceProxy(sentinel(3), Notices.NONE.withRelease(ProcessRelease.RELEASE_0_6));
+    announceProxy(sentinel(3), Notices.NONE.withRelease(PREVIOUS));
     restart(ProcessRelease.OWN, "node-1", "node-2", "node-3");
     cluster.world.runFor(MemberReleases.REMEMBERED_MS - 16_000);
-    assertThat(level()).isEqualTo(FeatureLevel.RELEASE_0_6);
+    assertThat(level()).isEqualTo(FeatureLevel.PREVIOUS_RELEASE);
     cluster.world.runFor(5_000);
     assertThat(level()).isEqualTo(FeatureLevel.SUPPORTED);
   }
@@ -195,10 +201,10 @@ class UpgradeSimTest {
   @Test
   void anOldProxyCountsUntilItsSuccessorServesTheClients() {
     start(1);
-    announceProxy(sentinel(1), Notices.NONE.withRelease(ProcessRelease.RELEASE_0_6));
+    announceProxy(sentinel(1), Notices.NONE.withRelease(PREVIOUS));
     announceProxy(sentinel(1), Notices.NONE.withTakingOver(true));
     restart(ProcessRelease.OWN, "node-1", "node-2", "node-3");
-    assertThat(level()).isEqualTo(FeatureLevel.RELEASE_0_6);
+    assertThat(level()).isEqualTo(FeatureLevel.PREVIOUS_RELEASE);
     announceProxy(sentinel(1), Notices.NONE);
     cluster.world.runFor(3_000);
     assertThat(level()).isEqualTo(FeatureLevel.SUPPORTED);
@@ -212,10 +218,12 @@ class UpgradeSimTest {
       restart(ProcessRelease.OWN, "node-1", "node-2", "node-3");
       new Chaos(cluster, FAULTS).injectFault(20);
       cluster.heal();
-      restart(ProcessRelease.RELEASE_0_6, "node-1");
+      restart(PREVIOUS, "node-1");
       assertThat(cluster.awaitHealthy(60_000)).as("seed " + seed).isNotNegative();
       for (SimSentinel sentinel : cluster.sentinels.values()) {
-        assertThat(LedgerCodec.encode(sentinel.durable())[0]).as("seed " + seed).isOne();
+        assertThat(LedgerCodec.encode(sentinel.durable())[0])
+            .as("seed " + seed)
+            .isEqualTo((byte) 5);
       }
       restart(ProcessRelease.OWN, "node-1");
       assertThat(request(UpgradeStep.FINISH)).isEmpty();
@@ -262,7 +270,7 @@ class UpgradeSimTest {
     cluster.world.runFor(5_000);
     cluster.world.healNetwork();
     cluster.world.runFor(15_000);
-    assertThat(level()).as("seed " + seed).isEqualTo(FeatureLevel.RELEASE_0_6);
+    assertThat(level()).as("seed " + seed).isEqualTo(FeatureLevel.PREVIOUS_RELEASE);
     assertThat(cluster.topology().sentinels().isUpgradeHeld()).as("seed " + seed).isTrue();
     assertThat(cluster.topology().sentinels().upgradeHolds()).as("seed " + seed).isEqualTo(2);
   }
@@ -272,13 +280,13 @@ class UpgradeSimTest {
     start(1);
     restart(ProcessRelease.OWN, "node-1", "node-2", "node-3");
     SimNode master = cluster.masterNode("shard-0");
-    restart(ProcessRelease.RELEASE_0_6, master.name);
+    restart(PREVIOUS, master.name);
     assertThat(master.copies).isEmpty();
     assertThat(cluster.masterNode("shard-0").copies.get("shard-0").mayWrite()).isTrue();
     assertThat(report().problems())
         .singleElement()
         .asString()
-        .startsWith(master.name + " runs release 0.6.0, which does not support");
+        .startsWith(master.name + " runs release 0.10.0, which does not support");
     assertThat(sentinel(1).events).filteredOn(it -> it.name().equals("+too-old")).hasSize(1);
     restart(ProcessRelease.OWN, master.name);
     assertThat(report().problems()).isEmpty();
@@ -296,18 +304,107 @@ class UpgradeSimTest {
     LedgerEvent accepted = new LedgerEvent.TopologyAccepted(raised);
     LedgerEvent committed = new LedgerEvent.TopologyCommitted(raised);
     assertThat(LedgerCodec.encode(accepted)[0]).isOne();
-    assertThat(LedgerCodec.encode(sentinel(1).durable().apply(accepted))[0]).isOne();
+    assertThat(LedgerCodec.encode(sentinel(1).durable().apply(accepted))[0]).isEqualTo((byte) 5);
     assertThat(LedgerCodec.encode(committed)[0]).isEqualTo((byte) 6);
     assertThat(LedgerCodec.encode(sentinel(1).durable().apply(committed))[0]).isEqualTo((byte) 6);
   }
 
+  /** Stops a held cluster, and leaves the files that it would have at this level. */
+  private Topology stopAtLevel(long seed, int level) {
+    start(seed);
+    assertThat(request(UpgradeStep.HOLD)).isEmpty();
+    cluster.nodes.values().forEach(SimNode::crash);
+    cluster.sentinels.values().forEach(SimSentinel::crash);
+    Topology old = atLevel(level);
+    cluster.nodes.values().forEach(node -> node.stored = old);
+    cluster.nodes.values().forEach(node -> node.release = ProcessRelease.OWN);
+    cluster.sentinels.values().forEach(sentinel -> store(sentinel, old));
+    cluster.invariants.forgetTopologies();
+    return old;
+  }
+
+  private Topology atLevel(int level) {
+    Topology topology = cluster.topology();
+    return topology.withSentinels(topology.sentinels().withFeatureLevel(new FeatureLevel(level)));
+  }
+
+  private static void store(SimSentinel sentinel, Topology topology) {
+    LedgerState state = sentinel.durable();
+    sentinel.replaceLedger(
+        new LedgerState(state.votedEpoch(), state.votedFor(), topology, topology));
+  }
+
   @Test
-  void newDefaultsNeedTheRaisedLevel() {
-    start(1);
-    assertThat(request(UpgradeStep.DEFAULTS).orElseThrow().reply())
-        .startsWith(
-            "ERR a change of the defaults needs feature level 2, but the cluster is at level 1");
-    restart(ProcessRelease.OWN, "node-1", "node-2", "node-3");
-    assertThat(request(UpgradeStep.DEFAULTS)).isEmpty();
+  void aFullStopRaisesAnObsoleteLevelInAnyOrderOfStartsAndKeepsTheHold() {
+    for (long seed : Seeds.range(SEEDS)) {
+      stopAtLevel(seed, 1 + Math.floorMod(seed, 4));
+      List<Process> processes = new ArrayList<>(cluster.nodes.values());
+      // One sentinel is lost.
+      processes.addAll(List.of(sentinel(1), sentinel(2)));
+      Collections.shuffle(processes, new Random(seed));
+      for (Process process : processes) {
+        process.start();
+        cluster.world.runFor(cluster.world.random.nextInt(5_000));
+      }
+      cluster.world.runFor(10_000);
+
+      assertThat(level()).as("seed " + seed).isEqualTo(FeatureLevel.MIN_SERVING);
+      assertThat(cluster.masterNode("shard-0").copies.get("shard-0").mayWrite()).isTrue();
+
+      sentinel(3).start();
+      assertThat(cluster.awaitHealthy(30_000)).as("seed " + seed).isNotNegative();
+      cluster.world.runFor(10_000);
+      assertThat(sentinel(3).durable().committed().featureLevel())
+          .isEqualTo(FeatureLevel.MIN_SERVING);
+    }
+  }
+
+  @Test
+  void aTopologyThatOnlyTheNodesHaveKeptIsRaisedToo() {
+    stopAtLevel(1, 4);
+    cluster.sentinels.values().forEach(sentinel -> sentinel.replaceLedger(LedgerState.EMPTY));
+    cluster.sentinels.values().forEach(cluster.invariants::onLedgerLost);
+    cluster.startAll();
+
+    assertThat(cluster.awaitHealthy(30_000)).isNotNegative();
+    assertThat(level()).isEqualTo(FeatureLevel.MIN_SERVING);
+  }
+
+  @Test
+  void besideAnEarlierReleaseAtAnObsoleteLevelSentinelsExitAndKeepTheirJournals() {
+    for (long seed : Seeds.range(SEEDS)) {
+      stopAtLevel(seed, 4);
+      cluster.node("node-1").release = PREVIOUS;
+      List<LedgerState> before = journals();
+      cluster.startAll();
+      cluster.world.runFor(10_000);
+
+      assertThat(journals()).as("seed " + seed).isEqualTo(before);
+      assertThat(cluster.sentinels.values())
+          .noneMatch(SimSentinel::isUp)
+          .allSatisfy(
+              it -> assertThat(it.failure).contains("node-1", "level 4", "vedette upgrade finish"));
+    }
+  }
+
+  private List<LedgerState> journals() {
+    return cluster.sentinels.values().stream().map(SimSentinel::durable).toList();
+  }
+
+  @Test
+  void aSentinelThatHasMissedTheRaiseCatchesUpBesideAnEarlierRelease() {
+    for (long seed : Seeds.range(SEEDS)) {
+      start(seed);
+      sentinel(3).crash();
+      Topology old = atLevel(4);
+      assertThat(request(UpgradeStep.HOLD)).isEmpty();
+      store(sentinel(3), old);
+      cluster.invariants.forgetTopologies();
+      sentinel(3).start();
+      cluster.world.runFor(10_000);
+
+      assertThat(sentinel(3).failure).isEmpty();
+      assertThat(sentinel(3).durable().committed()).isEqualTo(cluster.topology());
+    }
   }
 }

@@ -10,6 +10,7 @@ import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.GroupView;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,6 +153,17 @@ public record ClusterView(
                 "sentinel at " + sentinel.address() + " has no topology yet"));
       }
     }
+    // This keeps a rolling restart from stopping a process that could not start again.
+    upgrade
+        .map(UpgradeView::level)
+        .filter(FeatureLevel::isObsolete)
+        .ifPresent(
+            level ->
+                missing.add(
+                    ProblemCode.CONFIGURATION.of(
+                        Problem.CLUSTER,
+                        "the cluster is at " + level.describeObsolete(),
+                        FeatureLevel.OBSOLETE_REMEDY)));
     missing.addAll(group.findings());
     missing.addAll(recovery.findings());
     boolean isServed = proxies.stream().anyMatch(ProxyView::serves);

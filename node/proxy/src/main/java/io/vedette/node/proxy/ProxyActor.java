@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.vedette.auth.acl.User;
 import io.vedette.auth.acl.Users;
 import io.vedette.control.ControlPlane;
+import io.vedette.control.ObsoleteLevelGuard;
 import io.vedette.control.message.Announce;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.Notices;
@@ -21,11 +22,13 @@ import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.service.OutageLog;
 import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.process.MemberContext;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.transport.BindAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,13 +55,15 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
   public sealed interface Command {}
 
   /** A sentinel has published a topology. */
-  record TopologyReceived(Topology topology) implements Command {}
+  record TopologyReceived(TopologyUpdate update) implements Command {}
 
   private enum Tick implements Command {
     ANNOUNCE
   }
 
   private final OutageLog outageLog = new OutageLog(LOG::warn);
+  private final ObsoleteLevelGuard levelGuard = new ObsoleteLevelGuard();
+  private final MemberContext member = MemberContext.current();
   private final ProxyConfig config;
   private final ProxyPort port;
   private final boolean acceptsRemoteClients;
@@ -107,7 +112,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
   public static Consumer<ControlMessage> receiver(ActorRef<Command> actor) {
     return message -> {
       if (message instanceof TopologyUpdate update) {
-        actor.tell(new TopologyReceived(update.topology()));
+        actor.tell(new TopologyReceived(update));
       }
     };
   }
@@ -115,10 +120,24 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
   @Override
   public Behavior<Command> onMessage(Command message) {
     switch (message) {
-      case TopologyReceived(Topology published) -> onTopology(published);
+      case TopologyReceived(TopologyUpdate update) when update.topology().hasObsoleteLevel() ->
+          onObsolete(update);
+      case TopologyReceived(TopologyUpdate update) -> onTopology(update.topology());
       case Tick _ -> announce();
     }
     return this;
+  }
+
+  private void onObsolete(TopologyUpdate update) {
+    if (topology.isNone()) {
+      levelGuard
+          .onTopology(update, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))
+          .ifPresent(
+              reason -> {
+                LOG.error("{}", reason);
+                member.halt(1);
+              });
+    }
   }
 
   private void onTopology(Topology published) {

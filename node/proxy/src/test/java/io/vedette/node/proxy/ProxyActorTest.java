@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.ActorRef;
+import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.state.LwwStore;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.control.wire.ControlTransport;
@@ -12,6 +13,8 @@ import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.protocol.topology.SentinelGroup;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,7 +39,11 @@ class ProxyActorTest {
       assertThat(port.readinessProblems()).isNotEmpty();
       actor.tell(new ProxyActor.TopologyReceived(null));
       ProxyActor.Command update =
-          new ProxyActor.TopologyReceived(ProxyPorts.topology(List.of(shard), 1));
+          new ProxyActor.TopologyReceived(
+              new TopologyUpdate(
+                  sentinel,
+                  ProxyPorts.topology(List.of(shard), 1)
+                      .withSentinels(SentinelGroup.NONE.withFeatureLevel(FeatureLevel.SUPPORTED))));
       // Sentinels repeat the update until the proxy announces its version.
       await()
           .until(

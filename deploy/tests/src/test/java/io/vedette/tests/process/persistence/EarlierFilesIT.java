@@ -7,25 +7,31 @@ import static org.awaitility.Awaitility.await;
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.cluster.Directories;
+import io.vedette.cluster.Parallel;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.Launcher;
+import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
 import io.vedette.cluster.view.UpgradeClient;
 import io.vedette.testkit.Checkout;
+import io.vedette.tests.process.EarlierRelease;
 import io.vedette.tests.process.Servers;
 import io.vedette.tests.process.TestDirectory;
 import io.vedette.tests.process.TestServer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -221,6 +227,51 @@ class EarlierFilesIT {
         });
   }
 
+  /** The files are at feature level 4, which one sentinel cannot raise. */
+  @Test
+  void besideThePreviousReleaseAtAnObsoleteLevelEveryRoleExitsAndKeepsItsFiles()
+      throws IOException {
+    Path dir = copyCluster("0542b3dfc/cluster");
+    Map<Path, String> before = contents(dir);
+    ProcessId earlier =
+        EarlierRelease.launcher().start(dir.resolve("earlier.log"), arguments(dir, "sentinel-1"));
+    try {
+      assertThat(
+              Parallel.each(
+                  List.of("sentinel-2", "node-1", "proxy-1"),
+                  name -> Launcher.ofCheckout().run(WAIT_TIMEOUT, arguments(dir, name))))
+          .allSatisfy(
+              output -> {
+                assertThat(output.text()).contains("feature level 4", "vedette upgrade finish");
+                assertThat(output.status()).isOne();
+              });
+    } finally {
+      earlier.signal("KILL");
+      await().atMost(WAIT_TIMEOUT).until(() -> !earlier.isAlive());
+    }
+    assertThat(contents(dir)).containsAllEntriesOf(before);
+  }
+
+  private static List<String> arguments(Path dir, String name) {
+    return List.of(
+        name.split("-")[0], "--config", dir.resolve("config/" + name + ".conf").toString());
+  }
+
+  /** Reads the files of node-1 and sentinel-2, except for those that name running processes. */
+  private static Map<Path, String> contents(Path dir) throws IOException {
+    Map<Path, String> contents = new TreeMap<>();
+    for (String name : List.of("node-1", "sentinel-2")) {
+      try (Stream<Path> files = Files.walk(dir.resolve("data").resolve(name))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          if (!file.endsWith("vedette-lock") && !file.endsWith("default-user")) {
+            contents.put(file, Files.readString(file, StandardCharsets.ISO_8859_1));
+          }
+        }
+      }
+    }
+    return contents;
+  }
+
   private static String vedette(Path dir, String... command) {
     List<String> arguments =
         Stream.concat(Stream.of(command), Stream.of("--dir", dir.toString())).toList();
@@ -233,7 +284,7 @@ class EarlierFilesIT {
     void run(Path dir, Address proxy) throws IOException;
   }
 
-  private static void withCluster(String released, Check check) throws IOException {
+  private static Path copyCluster(String released) throws IOException {
     Path dir = copy(released);
     // Git keeps no file modes, and processes refuse secrets that others can read.
     try (Stream<Path> files = Files.walk(dir)) {
@@ -247,6 +298,11 @@ class EarlierFilesIT {
       }
     }
 
+    return dir;
+  }
+
+  private static void withCluster(String released, Check check) throws IOException {
+    Path dir = copyCluster(released);
     LocalCluster cluster = new LocalCluster(dir, Launcher.ofCheckout());
     try {
       vedette(dir, "up");

@@ -273,6 +273,7 @@ public final class SimSentinel extends SimStatefulProcess {
           Effect.Publish _,
           Effect.Stop _,
           Effect.DownMember _,
+          Effect.Fail _,
           Effect.InviteMember _ ->
           scheduler.trace(() -> host() + " " + effect);
     }
