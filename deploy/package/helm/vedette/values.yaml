@@ -8,7 +8,7 @@ shards: 1
 together: []
 # Replicas per shard, fewer than nodes.count.
 replicas: 2
-# The proxies' read-only port, which Sentinel clients use as a replica. 0: none, which pods of release 0.7 require.
+# The proxies' read-only port, which Sentinel clients use as a replica. 0: none.
 # auto: 6390 in a new release, and no change in an upgrade. `helm template` (Argo CD) always looks like a new release.
 replicaPort: auto
 

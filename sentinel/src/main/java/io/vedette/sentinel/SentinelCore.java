@@ -22,7 +22,6 @@ import io.vedette.control.message.Vote;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteChange;
@@ -464,7 +463,7 @@ public final class SentinelCore {
   /** Repeated for each election, because the next leader may have missed the message. */
   private void forwardCancel() {
     List<TopologyVersion> moves = reconciler.reshardRequests().pendingCancel();
-    if (!moves.isEmpty() && ledger.committed().featureLevel().isAtLeast(FeatureLevel.RELEASE_0_9)) {
+    if (!moves.isEmpty()) {
       CancelMigrations cancel = new CancelMigrations(config.control(), moves);
       monitor.peers().forEach(peer -> out.toSentinel(peer.control(), cancel));
     }

@@ -25,24 +25,19 @@ final class LockTableProbe {
     long deadlineNanos = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
     ClientAccess access = view.inventory().access();
     for (ShardView shard : view.shards()) {
-      Optional<String> problem = inspect(shard, access, findings);
+      Optional<String> problem = inspect(shard, access);
       while (problem.isPresent() && System.nanoTime() - deadlineNanos < 0) {
         PollSleep.ms(POLL_MS);
-        problem = inspect(shard, access, findings);
+        problem = inspect(shard, access);
       }
       problem.ifPresent(
           what -> findings.add(new Violation(Check.LOCK_TABLES, shard.name() + " " + what)));
     }
   }
 
-  private static Optional<String> inspect(ShardView shard, ClientAccess access, Findings findings) {
+  private static Optional<String> inspect(ShardView shard, ClientAccess access) {
     try (RespClient client = RespClient.connect(shard.master().address(), TIMEOUT_MS, access)) {
       LockTables tables = LockTables.parse(client.require("INFO", "cluster").text());
-      if (!tables.isComplete()) {
-        findings.skip(
-            Check.LOCK_TABLES,
-            shard.name() + " does not report " + String.join(" and ", LockTables.FIELDS));
-      }
       return tables.isEmpty()
           ? Optional.empty()
           : Optional.of("still reports " + String.join(", ", tables.lines()));

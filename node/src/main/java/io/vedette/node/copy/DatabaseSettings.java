@@ -3,11 +3,7 @@ package io.vedette.node.copy;
 import io.vedette.control.BackupQueries;
 import io.vedette.node.subsystem.control.endpoint.ClusterDirectives;
 import io.vedette.node.subsystem.control.role.SiteGuard;
-import io.vedette.node.subsystem.diagnostics.DiagnosticsDirectives;
-import io.vedette.node.subsystem.memory.MemorySubsystem;
-import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.DatabaseSize;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
@@ -20,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Applies database-wide settings to this node. A local CONFIG SET stays in effect until the
@@ -74,22 +69,6 @@ public final class DatabaseSettings {
         .map(Directive::name)
         .filter(
             proper -> !OWN.contains(proper) && !isAddress(proper) && !proper.startsWith("tls-"));
-  }
-
-  /** Makes CONFIG SET refuse the values that a member of an earlier release could not parse. */
-  public static void refuseNewerValues(ConfigSet config, Supplier<FeatureLevel> level) {
-    config.onRequest(
-        DiagnosticsDirectives.NOTIFY_KEYSPACE_EVENTS,
-        events -> requireLevel(events.isNewerThanRedis7(), level.get()));
-    config.onRequest(
-        MemorySubsystem.POLICY, policy -> requireLevel(policy.ignoresReads(), level.get()));
-  }
-
-  private static void requireLevel(boolean isNew, FeatureLevel level) throws InvalidValueException {
-    Optional<Refusal> refusal = level.require(FeatureLevel.RELEASE_0_10, "this value");
-    if (isNew && refusal.isPresent()) {
-      throw new InvalidValueException(refusal.get().reason());
-    }
   }
 
   private static boolean isAddress(String name) {

@@ -22,7 +22,6 @@ import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.slot.KeyPlacement;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Session;
 import io.vedette.store.event.EventClass;
@@ -340,11 +339,6 @@ public final class ServingState implements CopyState, Subsystem {
   @Override
   public boolean ownsAllSlots() {
     return control == null || control.slots() == null;
-  }
-
-  @Override
-  public FeatureLevel featureLevel() {
-    return control == null ? FeatureLevel.SUPPORTED : control.featureLevel();
   }
 
   @Override

@@ -127,7 +127,6 @@ public final class NodeProcess {
     new ConfiguredDefaultUser(false, AccessDirectives.users(config).defaultUser().user().rules())
         .registerQuery(controlTransport.queries());
     StoredTopology stored = new StoredTopology(identity, LwwStore.in(directory.file("topology")));
-    DatabaseSettings.refuseNewerValues(config, stored::featureLevel);
     controlTransport.setDatabaseId(stored.ownerId());
     controlTransport.listen(config.get(NodeDirectives.BIND));
     SharedConfiguration.registerQuery(controlTransport.queries(), identity.host(), line.file());

@@ -3,7 +3,6 @@ package io.vedette.node.engine;
 import io.vedette.node.engine.admission.CopyState;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.store.command.Session;
 import java.util.function.BooleanSupplier;
@@ -32,8 +31,6 @@ public final class SetCopyState implements CopyState {
 
   /** A slot that another shard owns; -1 if this shard owns all slots. */
   public int foreignSlot = -1;
-
-  public FeatureLevel featureLevel = FeatureLevel.RELEASE_0_6;
 
   /** The shard's slots; null: all. */
   public SlotSet slots;
@@ -71,11 +68,6 @@ public final class SetCopyState implements CopyState {
   @Override
   public boolean holdsReplies() {
     return holdsReplies;
-  }
-
-  @Override
-  public FeatureLevel featureLevel() {
-    return featureLevel;
   }
 
   @Override

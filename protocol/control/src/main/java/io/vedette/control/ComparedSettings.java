@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /**
  * Reports the settings that affect safety or what clients see, so that a sentinel can compare those
  * of all nodes and proxies. Only the directives listed here leave the process, and none of them may
- * hold a secret. Release 0.8 answers the query with an error, and is not compared. Thread-safe.
+ * hold a secret. Thread-safe.
  */
 public final class ComparedSettings {
   /** The control query, whose reply has a {@code name value} line for each directive. */

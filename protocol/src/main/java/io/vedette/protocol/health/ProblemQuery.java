@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /**
  * The control query that asks a process for the problems that its heartbeats do not show. The reply
- * has one line of tab-separated fields per problem. Release 0.7 replies with an error.
+ * has one line of tab-separated fields per problem.
  */
 public final class ProblemQuery {
   public static final String SUBJECT = "problems";

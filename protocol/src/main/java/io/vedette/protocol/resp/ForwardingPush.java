@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /**
  * The push frames {@code >2 <name> :<number>} by which a master tells a proxy about the Pub/Sub
- * messages that it forwards to another shard. Masters send them since release 0.8.
+ * messages that it forwards to another shard.
  */
 public enum ForwardingPush {
   /** The command of the next reply has queued messages, the last of which has this number. */

@@ -8,8 +8,7 @@ package io.vedette.protocol.resp;
  * replies, even on RESP2 connections.
  *
  * <p><b>Feature levels.</b> A subcommand is in use at every feature level, unless its description
- * names one. If the description names a release instead, the sender does not check the level, and a
- * copy of an earlier release answers with an error.
+ * names one.
  *
  * <p><b>Ordering.</b> After the copy has rejected a command that it cannot execute now ({@code
  * -READONLY}, {@code -LOADING}, {@code -MASTERDOWN}, {@link #LOCKED} or {@link #ELSEWHERE}), it
@@ -19,10 +18,9 @@ package io.vedette.protocol.resp;
  * being master may also close the connection.
  *
  * <p><b>Keepalive.</b> The proxy sends an empty line, which has no reply, on a connection that has
- * sent nothing for a second. From feature level 2, a master expires a connection after 5 s of
- * silence. It closes one that has subscriptions. On any other, it ends the blocked commands with
- * {@code -STALEPROXY}. If there are tracking clients, it invalidates their caches, stops tracking
- * and requires a new handshake.
+ * sent nothing for a second. A master expires a connection after 5 s of silence. It closes one that
+ * has subscriptions. On any other, it ends the blocked commands with {@code -STALEPROXY}. If there
+ * are tracking clients, it invalidates their caches, stops tracking and requires a new handshake.
  *
  * <p><b>Defined elsewhere.</b> Five subcommands have no constant here. {@code DATABASE} is
  * described in {@code DatabaseCheck}, {@code CONFIG} in {@code DatabaseConfigCommand}, {@code CUT}
@@ -168,17 +166,16 @@ public final class ProxyCommands {
 
   /**
    * {@code VEDETTE CALLER <description>} (reply {@code +OK}) names the client of a busy script, for
-   * the master's log and events. From feature level 4, the proxy sends it after a {@link
-   * #BUSY_PUSH}, on a separate connection without a handshake. The master ignores it unless a
-   * proxy's script is running.
+   * the master's log and events. The proxy sends it after a {@link #BUSY_PUSH}, on a separate
+   * connection without a handshake. The master ignores it unless a proxy's script is running.
    */
   public static final String CALLER = "CALLER";
 
   /**
-   * {@code VEDETTE FUNCTIONS} (since release 0.8) returns the master's proven functions in the text
-   * form of {@code FunctionReport}, and subscribes to {@link #FUNCTIONS_PUSH}. After a change has
-   * revoked a proof, the master rejects the connection's calls of functions that need more than
-   * their declared keys with {@link #STALE_PROXY}, until the next handshake.
+   * {@code VEDETTE FUNCTIONS} returns the master's proven functions in the text form of {@code
+   * FunctionReport}, and subscribes to {@link #FUNCTIONS_PUSH}. After a change has revoked a proof,
+   * the master rejects the connection's calls of functions that need more than their declared keys
+   * with {@link #STALE_PROXY}, until the next handshake.
    */
   public static final String FUNCTIONS = "FUNCTIONS";
 
@@ -191,7 +188,7 @@ public final class ProxyCommands {
   /**
    * {@code VEDETTE SLOWLOG}: a proxy asks a master which commands to report with {@link #SLOW}, and
    * subscribes to {@link #SLOW_LOG_PUSH}. The reply is {@code "<threshold in microseconds> <max
-   * arguments> <max argument bytes>"}. Since release 0.8.
+   * arguments> <max argument bytes>"}.
    */
   public static final String SLOW_LOG = "SLOWLOG";
 
@@ -201,7 +198,7 @@ public final class ProxyCommands {
   /**
    * {@code VEDETTE SLOW <age ms> <took us> <lock us> <memory us> <default cause> <client address>
    * <client name> (<count> <argument>...)...}: a proxy reports a command or transaction that was
-   * slow for its client. The reply is {@code +OK}. Since release 0.8.
+   * slow for its client. The reply is {@code +OK}.
    */
   public static final String SLOW = "SLOW";
 
@@ -321,9 +318,9 @@ public final class ProxyCommands {
   public static final String AFTER = "AFTER";
 
   /**
-   * {@code VEDETTE NOWAIT} (since release 0.8; reply {@code +OK}) makes the master replace each
-   * reply that it would have to hold with {@link #BEHIND}. The proxy sends only reads on such a
-   * connection, so that they bypass a connection whose writes await confirmation.
+   * {@code VEDETTE NOWAIT} (reply {@code +OK}) makes the master replace each reply that it would
+   * have to hold with {@link #BEHIND}. The proxy sends only reads on such a connection, so that
+   * they bypass a connection whose writes await confirmation.
    */
   public static final String NO_WAIT = "NOWAIT";
 
@@ -420,16 +417,16 @@ public final class ProxyCommands {
   public static final String RELEASE = "RELEASE";
 
   /**
-   * {@code VEDETTE PAUSE-FORWARDING <id> <timeout ms>} (since release 0.9; reply {@code +OK}) makes
-   * the master keep the Pub/Sub messages of all later transactions and scripts in its outbox. They
-   * then cannot overtake a client's message that another master has yet to forward. The pause ends
-   * with {@link #RESUME_FORWARDING}, the timeout or the connection.
+   * {@code VEDETTE PAUSE-FORWARDING <id> <timeout ms>} (reply {@code +OK}) makes the master keep
+   * the Pub/Sub messages of all later transactions and scripts in its outbox. They then cannot
+   * overtake a client's message that another master has yet to forward. The pause ends with {@link
+   * #RESUME_FORWARDING}, the timeout or the connection.
    */
   public static final String PAUSE_FORWARDING = "PAUSE-FORWARDING";
 
   /**
-   * {@code VEDETTE RESUME-FORWARDING <id>} (since release 0.9; reply {@code +OK}) ends this
-   * connection's {@link #PAUSE_FORWARDING} with that ID.
+   * {@code VEDETTE RESUME-FORWARDING <id>} (reply {@code +OK}) ends this connection's {@link
+   * #PAUSE_FORWARDING} with that ID.
    */
   public static final String RESUME_FORWARDING = "RESUME-FORWARDING";
 
@@ -482,30 +479,30 @@ public final class ProxyCommands {
   public static final String STALE_PROXY = "STALEPROXY";
 
   /**
-   * {@code VEDETTE SAVE <lastsave>} (since release 0.8) requests a background save of the current
-   * data, and returns its number for {@link #SAVED}. Until that save has succeeded, the master
-   * answers the {@code LASTSAVE} of proxies with the given Unix time in seconds.
+   * {@code VEDETTE SAVE <lastsave>} requests a background save of the current data, and returns its
+   * number for {@link #SAVED}. Until that save has succeeded, the master answers the {@code
+   * LASTSAVE} of proxies with the given Unix time in seconds.
    */
   public static final String SAVE = "SAVE";
 
   /**
-   * {@code VEDETTE SAVED <number>} (since release 0.8) returns {@code :1} if that {@link #SAVE} or
-   * a later save has succeeded, {@code :0} if it is pending, or the save's error.
+   * {@code VEDETTE SAVED <number>} returns {@code :1} if that {@link #SAVE} or a later save has
+   * succeeded, {@code :0} if it is pending, or the save's error.
    */
   public static final String SAVED = "SAVED";
 
   /**
-   * {@code VEDETTE UNSET <directive>} (since release 0.8) returns a database-wide setting on one
-   * node to its configured value. A proxy or sentinel sends it for {@code CONFIG UNSET}, as a user
-   * with all permissions, and needs no handshake. The reply is a bulk string of the canonical name,
-   * a space and that value.
+   * {@code VEDETTE UNSET <directive>} returns a database-wide setting on one node to its configured
+   * value. A proxy or sentinel sends it for {@code CONFIG UNSET}, as a user with all permissions,
+   * and needs no handshake. The reply is a bulk string of the canonical name, a space and that
+   * value.
    */
   public static final String UNSET = "UNSET";
 
   /**
-   * {@code VEDETTE CHECK <directive> <value>} (since release 0.10) returns the error that {@code
-   * CONFIG SET} would return for a value that this node cannot provide for, or OK. It changes
-   * nothing, and is sent like {@link #UNSET}.
+   * {@code VEDETTE CHECK <directive> <value>} returns the error that {@code CONFIG SET} would
+   * return for a value that this node cannot provide for, or OK. It changes nothing, and is sent
+   * like {@link #UNSET}.
    */
   public static final String CHECK = "CHECK";
 
@@ -516,8 +513,7 @@ public final class ProxyCommands {
   public static final String AWAITS_HANDOVER = "MASTERDOWN This master cannot write to its disk.";
 
   /**
-   * The field with the {@code COUNT} option in a shard's reply to a proxy's {@code HOTKEYS GET}
-   * (since release 0.10).
+   * The field with the {@code COUNT} option in a shard's reply to a proxy's {@code HOTKEYS GET}.
    */
   public static final String HOT_KEY_COUNT = "count";
 

@@ -62,7 +62,7 @@ public record TransactionRequest(
   private ByteBuffer[] encodeParts() {
     RespArrayBuilder words = new RespArrayBuilder().add("").add(isMulti).addList(undeclaredKeys);
     words.addList(watchedKeys).add(watchToken).add(watchConnections);
-    // A master at feature level 1 reads one more flag, which it does not use.
+    // The unused flag keeps the position of the last one.
     byte[] rest = words.add(false).add(mayAnswerEarly).toBytes();
     int commandsAt = CommandText.headerLength(words.size());
     byte[] head = Arrays.copyOf(rest, commandsAt + CommandText.headerLength(commands.length));

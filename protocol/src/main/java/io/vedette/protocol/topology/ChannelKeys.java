@@ -7,9 +7,8 @@ import io.vedette.protocol.slot.Slots;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Maps a channel of PUBLISH to the key name by which it is routed and locked. From {@link
- * FeatureLevel#RELEASE_0_8} on, all channels without a hash tag share one slot. One master then
- * orders their messages, so that they can be pipelined.
+ * Maps a channel of PUBLISH to the key name by which it is routed and locked. All channels without
+ * a hash tag share one slot. One master then orders their messages, so that they can be pipelined.
  */
 public final class ChannelKeys {
 
@@ -18,27 +17,25 @@ public final class ChannelKeys {
 
   private ChannelKeys() {}
 
-  public static int slotOf(
-      FeatureLevel level, KeyPlacement placement, byte[] bytes, int offset, int length) {
-    return sharesSlot(level, bytes, offset, length)
+  public static int slotOf(KeyPlacement placement, byte[] bytes, int offset, int length) {
+    return sharesSlot(bytes, offset, length)
         ? SHARED_SLOT
         : placement.slotOf(bytes, offset, length);
   }
 
   /** Returns a name in the channel's slot, with one char per byte. */
-  public static String keyOf(FeatureLevel level, byte[] bytes, int offset, int length) {
+  public static String keyOf(byte[] bytes, int offset, int length) {
     String channel = new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
-    return sharesSlot(level, bytes, offset, length) ? KeyPlacement.CHANNEL_TAG + channel : channel;
+    return sharesSlot(bytes, offset, length) ? KeyPlacement.CHANNEL_TAG + channel : channel;
   }
 
   /** Whether a command is a PUBLISH on a channel of the shared slot. */
-  public static boolean usesSharedSlot(
-      FeatureLevel level, CommandSpec spec, CommandBatch batch, int command) {
+  public static boolean usesSharedSlot(CommandSpec spec, CommandBatch batch, int command) {
     return spec.isPlainPublish()
-        && sharesSlot(level, batch.bytes(), batch.offset(command, 1), batch.length(command, 1));
+        && sharesSlot(batch.bytes(), batch.offset(command, 1), batch.length(command, 1));
   }
 
-  private static boolean sharesSlot(FeatureLevel level, byte[] bytes, int offset, int length) {
-    return level.isAtLeast(FeatureLevel.RELEASE_0_8) && !Slots.hasHashTag(bytes, offset, length);
+  private static boolean sharesSlot(byte[] bytes, int offset, int length) {
+    return !Slots.hasHashTag(bytes, offset, length);
   }
 }

@@ -4,20 +4,16 @@ package io.vedette.protocol.topology;
  * Names the database that a member expects at a shard copy's address. Addresses are reused, and two
  * databases can share their name and secret.
  *
- * <p>From feature level 4, proxies, nodes, sentinels and tools send {@code VEDETTE DATABASE <id>}
- * to a copy before they log in. The reply is {@code +OK}, unless both IDs are known and differ. A
- * copy of another database replies with an error and closes the connection, so it executes no
- * pipelined command.
+ * <p>Proxies, nodes, sentinels and tools send {@code VEDETTE DATABASE <id>} to a copy before they
+ * log in. The reply is {@code +OK}, unless both IDs are known and differ. A copy of another
+ * database replies with an error and closes the connection, so it executes no pipelined command.
  */
 public record DatabaseCheck(long databaseId) {
   /** Accepts any server, and sends nothing. */
   public static final DatabaseCheck NONE = new DatabaseCheck(Topology.NO_ID);
 
-  /** Returns {@link #NONE} while the database may have copies that lack the command. */
   public static DatabaseCheck of(Topology topology) {
-    return topology.featureLevel().isAtLeast(FeatureLevel.RELEASE_0_9)
-        ? new DatabaseCheck(topology.databaseId())
-        : NONE;
+    return new DatabaseCheck(topology.databaseId());
   }
 
   public boolean isRequired() {

@@ -1,9 +1,5 @@
 package io.vedette.protocol.topology;
 
-import io.vedette.protocol.resp.ErrorCode;
-import io.vedette.protocol.resp.Refusal;
-import java.util.Optional;
-
 /**
  * The messages, records and file formats that the processes of a database may use. The topology
  * records one level, which only rises, and only when every process supports the next one. Before
@@ -11,27 +7,10 @@ import java.util.Optional;
  * committed topology.
  */
 public record FeatureLevel(int number) {
-  /** The level of a topology that records none. */
-  public static final FeatureLevel RELEASE_0_6 = new FeatureLevel(1);
+  /** The level of a topology that records none, and of data that every release can read. */
+  public static final FeatureLevel FIRST = new FeatureLevel(1);
 
-  /** Topologies start with their level, in messages and in files (data format 13). */
-  public static final FeatureLevel RELEASE_0_7 = new FeatureLevel(2);
-
-  /**
-   * Channels without a hash tag share one slot ({@link ChannelKeys}), and masters forward messages
-   * to it.
-   */
-  public static final FeatureLevel RELEASE_0_8 = new FeatureLevel(3);
-
-  /**
-   * Members name their database when they connect to a shard copy ({@link DatabaseCheck}), masters
-   * forward the messages of watched transactions, and replicas grant leases.
-   */
-  public static final FeatureLevel RELEASE_0_9 = new FeatureLevel(4);
-
-  /**
-   * Database-wide settings may name the LRM policies, and the classes of events from Redis 8.2 on.
-   */
+  /** Every process runs release 0.10 or later. */
   public static final FeatureLevel RELEASE_0_10 = new FeatureLevel(5);
 
   /** Every process runs release 0.11 or later. */
@@ -64,23 +43,6 @@ public record FeatureLevel(int number) {
 
   public String describeObsolete() {
     return "feature level " + this + ", and a rolling upgrade needs level " + MIN_SERVING;
-  }
-
-  /**
-   * Returns the error for a command that needs a higher level than this one; empty if it may run.
-   */
-  public Optional<Refusal> require(FeatureLevel needed, String command) {
-    return isAtLeast(needed)
-        ? Optional.empty()
-        : Optional.of(
-            Refusal.of(
-                ErrorCode.ERR,
-                command
-                    + " needs feature level "
-                    + needed
-                    + ", but the cluster is at level "
-                    + this
-                    + ": upgrade all processes, and run 'vedette upgrade finish'"));
   }
 
   /** Returns the oldest release that can run at this level. */

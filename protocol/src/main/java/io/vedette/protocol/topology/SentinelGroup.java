@@ -39,10 +39,7 @@ public record SentinelGroup(
   /** The setting that holds the database's default for the nodes' directive of the same name. */
   public static final String SCRIPT_TIMEOUT = "script-timeout-ms";
 
-  /**
-   * The setting that is present while any voter is configured to write an archive. Release 0.9
-   * knows only {@link #WITH_STANDBY}, and takes every value for that.
-   */
+  /** The setting that is present while any voter is configured to write an archive. */
   public static final String ARCHIVING = "archiving";
 
   /** A value of {@link #ARCHIVING}: a standby follows the archive, or that is not known yet. */
@@ -108,8 +105,7 @@ public record SentinelGroup(
   }
 
   public FeatureLevel featureLevel() {
-    return new FeatureLevel(
-        settings.getOrDefault(FEATURE_LEVEL, FeatureLevel.RELEASE_0_6.number()));
+    return new FeatureLevel(settings.getOrDefault(FEATURE_LEVEL, FeatureLevel.FIRST.number()));
   }
 
   public SentinelGroup withFeatureLevel(FeatureLevel level) {

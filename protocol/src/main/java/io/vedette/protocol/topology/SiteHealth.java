@@ -2,13 +2,11 @@ package io.vedette.protocol.topology;
 
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
-import io.vedette.protocol.resp.Refusal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,7 +39,7 @@ public record SiteHealth(
   public static final SiteHealth UNKNOWN = ofPrimary(0, List.of(), 0);
 
   /** A standby's lag in its last report, and the age of that report. */
-  public record Standby(String id, long lagMs, long reportAgeMs, boolean supportsRules) {
+  public record Standby(String id, long lagMs, long reportAgeMs) {
     public String summary() {
       return String.format(
           Locale.ROOT, "%s, lag %.1f s, reported %d s ago", id, lagMs / 1e3, reportAgeMs / 1000);
@@ -53,29 +51,22 @@ public record SiteHealth(
     return new SiteHealth(0, 0, writableTerm, "", false, false, false, standbys, silentStandbys);
   }
 
-  /** Reads INFO fields. The closest field replaces one that an earlier release lacks. */
+  /** Reads INFO fields. */
   static SiteHealth parse(Map<String, String> fields) {
-    List<String> withRules = List.of(fields.getOrDefault("site_standbys_for_rules", "").split(" "));
     return new SiteHealth(
-        Long.parseLong(fields.getOrDefault("site_restorable_ms", fields.get("site_archive_ms"))),
-        Long.parseLong(fields.getOrDefault("site_last_write_ms", fields.get("site_cut_ms"))),
-        Long.parseLong(fields.getOrDefault("site_writable_term", fields.get("site_term"))),
-        fields.getOrDefault("site_obstacle", ""),
+        Long.parseLong(fields.get("site_restorable_ms")),
+        Long.parseLong(fields.get("site_last_write_ms")),
+        Long.parseLong(fields.get("site_writable_term")),
+        fields.get("site_obstacle"),
         "1".equals(fields.get("site_primary_missing")),
         "1".equals(fields.get("site_unconfirmed")),
-        !"0".equals(fields.get("site_recorded")),
-        Stream.of(fields.getOrDefault("site_standbys", "").split(" "))
+        "1".equals(fields.get("site_recorded")),
+        Stream.of(fields.get("site_standbys").split(" "))
             .filter(text -> !text.isEmpty())
             .map(text -> text.split("/"))
-            .map(
-                parts ->
-                    new Standby(
-                        parts[0],
-                        Long.parseLong(parts[1]),
-                        Long.parseLong(parts[2]),
-                        withRules.contains(parts[0])))
+            .map(parts -> new Standby(parts[0], Long.parseLong(parts[1]), Long.parseLong(parts[2])))
             .toList(),
-        Integer.parseInt(fields.getOrDefault("site_silent_standbys", "0")));
+        Integer.parseInt(fields.get("site_silent_standbys")));
   }
 
   Map<String, Object> fields() {
@@ -93,27 +84,11 @@ public record SiteHealth(
         standbys.stream()
             .map(it -> it.id + "/" + it.lagMs + "/" + it.reportAgeMs)
             .collect(Collectors.joining(" ")));
+    // Release 0.10 refuses the first placement rules unless this lists every standby.
     fields.put(
         "site_standbys_for_rules",
-        standbys.stream()
-            .filter(Standby::supportsRules)
-            .map(Standby::id)
-            .collect(Collectors.joining(" ")));
+        standbys.stream().map(Standby::id).collect(Collectors.joining(" ")));
     return fields;
-  }
-
-  /** Returns why a primary must not get its first placement rules. */
-  public Optional<Refusal> rulesRefusal() {
-    return standbys.stream()
-        .filter(it -> !it.supportsRules)
-        .findFirst()
-        .map(
-            it ->
-                Refusal.error(
-                    "placement rules could stall standby "
-                        + it.id
-                        + ": upgrade it to release 0.9, and run 'vedette upgrade finish' there."
-                        + " If it no longer exists, run 'vedette standby forget'"));
   }
 
   /** Returns the reasons why the site is not ready. */
@@ -139,9 +114,7 @@ public record SiteHealth(
     return isUnconfirmed
         ? List.of(
             ProblemCode.CONFIGURATION.of(
-                Problem.CLUSTER,
-                NOT_RECORDED,
-                "both sites must use the same bucket (release 0.6 never confirms)"))
+                Problem.CLUSTER, NOT_RECORDED, "both sites must use the same bucket"))
         : List.of();
   }
 }

@@ -63,11 +63,10 @@ public record SiteStatus(
                 health.writableTerm(), health.standbys(), health.silentStandbys()));
   }
 
-  /** Reads {@code name:value} lines. Missing fields, as from an earlier release, mean a primary. */
+  /** Reads {@code name:value} lines. Text without the fields, such as an error, means a primary. */
   public static SiteStatus parse(String info) {
     Map<String, String> fields = new HashMap<>();
     NONE.fields().forEach((name, value) -> fields.put(name, value.toString()));
-    fields.keySet().removeAll(SiteHealth.UNKNOWN.fields().keySet());
     info.lines()
         .map(line -> line.split(":", 2))
         .filter(pair -> pair.length == 2)

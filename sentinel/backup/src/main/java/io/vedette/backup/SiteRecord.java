@@ -23,13 +23,13 @@ public record SiteRecord(Kind kind, long term, long siteId, long timeMs) {
     SWITCHOVER,
     /** The site follows this destination, or may rejoin through it. */
     STANDBY,
-    /** The site is the primary of term 0. Release 0.6 ignores this kind and the next. */
+    /** The site is the primary of term 0. */
     ORIGIN,
     /**
      * A primary has read a {@link StandbyReport} of the site, and its topology records a standby.
      */
     SEEN,
-    /** The site can follow placement rules. Releases before 0.9 do not write this. */
+    /** The site can follow placement rules. Only a primary of release 0.10 reads this. */
     RULES
   }
 

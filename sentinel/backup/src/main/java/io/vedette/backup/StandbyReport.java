@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /**
  * A standby's periodic report to the primary. Like a {@link SiteRecord}, it is the name of an empty
- * file. Release 0.6 neither writes nor reads it.
+ * file.
  */
 public record StandbyReport(long siteId, long timeMs, long lagMs) {
   private static final Pattern NAME =

@@ -89,7 +89,7 @@ public interface SentinelControl {
   /** Sends a database-wide setting to all processes. */
   void broadcastSetting(String directive, String value);
 
-  /** Removes a database-wide setting. Processes of release 0.7 apply the fallback value instead. */
+  /** Removes a database-wide setting. Its tombstone stores the fallback value. */
   void removeSetting(String directive, String fallback);
 
   /** Returns all database-wide settings, including the internal ones. */

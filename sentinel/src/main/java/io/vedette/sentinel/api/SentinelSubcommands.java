@@ -206,17 +206,7 @@ final class SentinelSubcommands {
       out.error("ERR " + e.getMessage());
       return;
     }
-    Consumer<Optional<Refusal>> reply = deferReply(session);
-    Optional<Refusal> byStandbys = control.siteStatus().health().rulesRefusal();
-    control.query(
-        views -> placement.hasRules() && !views.topology().placement().hasRules(),
-        areFirstRules -> {
-          if (areFirstRules && byStandbys.isPresent()) {
-            reply.accept(byStandbys);
-          } else {
-            control.submit(new OperatorRequest.SetPlacement(placement), reply);
-          }
-        });
+    control.submit(new OperatorRequest.SetPlacement(placement), deferReply(session));
   }
 
   private void recover(SentinelSession session, String[] args, ReplyBuffer out) {

@@ -49,16 +49,15 @@ import java.util.Optional;
  *   <li>A slot migration has {@code slots from to phase keys expected-keys trouble}.
  *   <li>A zone has {@code name processes shards-at-risk quorum-at-risk shards-without-majority
  *       serves-without-sentinels}; see {@link ZoneReport}.
- *   <li>{@code recovery} has {@code problems data-losses blocked offered-topology silent-nodes};
+ *   <li>{@code recovery} has {@code findings data-losses blocked offered-topology silent-nodes};
  *       see {@link RecoveryView}. A blocked shard has {@code name has-master cut-off-master
  *       copies}, and each of its copies {@code node state voter data-epoch offset lost-bytes}. The
  *       epoch and offset are -1 if unknown.
- *   <li>{@code sentinels} has {@code voters has-majority problems warnings}; see {@link GroupView}.
+ *   <li>{@code sentinels} has {@code voters has-majority findings warnings}; see {@link GroupView}.
  *       A voter has {@code name control}.
  *   <li>{@code upgrade} has {@code feature-level supported-level held holds waiting-for
  *       missing-defaults}.
- *   <li>Each list {@code problems} is followed by {@code findings}, the same list as a {@link
- *       ProblemsReply}.
+ *   <li>Each list {@code findings} is a {@link ProblemsReply}.
  * </ul>
  */
 final class TopologyReply {
@@ -135,7 +134,7 @@ final class TopologyReply {
   }
 
   private void group(GroupView report) {
-    out.map(5);
+    out.map(4);
     out.bulk("voters");
     out.array(report.voters().size());
     for (SentinelGroup.Member voter : report.voters()) {
@@ -149,7 +148,7 @@ final class TopologyReply {
   }
 
   private void recovery(RecoveryView report) {
-    out.map(6);
+    out.map(5);
     problems(report.findings());
     list("data-losses", report.dataLosses());
     out.bulk("blocked");
@@ -168,7 +167,6 @@ final class TopologyReply {
   }
 
   private void problems(List<Problem> findings) {
-    list("problems", Problem.sentences(findings));
     out.bulk("findings");
     ProblemsReply.write(findings, out);
   }

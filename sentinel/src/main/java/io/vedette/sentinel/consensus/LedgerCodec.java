@@ -30,13 +30,13 @@ public final class LedgerCodec {
   public static byte[] encode(LedgerEvent event) {
     return switch (event) {
       case VoteCast(var epoch, var candidate) -> {
-        WireWriter out = start(FeatureLevel.RELEASE_0_6, VOTE_CAST);
+        WireWriter out = start(FeatureLevel.FIRST, VOTE_CAST);
         out.writeLong(epoch);
         TopologyCodec.write(out, candidate);
         yield out.toByteArray();
       }
       case TopologyAccepted(var topology) -> {
-        WireWriter out = start(FeatureLevel.RELEASE_0_6, TOPOLOGY_ACCEPTED);
+        WireWriter out = start(FeatureLevel.FIRST, TOPOLOGY_ACCEPTED);
         TopologyCodec.write(out, topology);
         TopologyCodec.writeAdditions(out, topology);
         yield out.toByteArray();

@@ -3,7 +3,6 @@ package io.vedette.sentinel.failover;
 import io.vedette.control.message.Announce;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.slot.KeyPlacement;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.monitor.HealthMonitor;
@@ -57,10 +56,8 @@ final class PlacementChanges {
               "only the primary site can change the placement rules; a standby takes them from"
                   + " the archive"));
     }
-    Optional<Refusal> level =
-        topology.featureLevel().require(FeatureLevel.RELEASE_0_8, "SENTINEL PLACEMENT");
-    if (level.isPresent() || topology.shards().size() == 1) {
-      return level;
+    if (topology.shards().size() == 1) {
+      return Optional.empty();
     }
     return Optional.of(
         Refusal.error(

@@ -9,7 +9,6 @@ import io.vedette.sentinel.effect.Outbox;
 import io.vedette.sentinel.election.VoteTally;
 import io.vedette.sentinel.monitor.SentinelPeers;
 import java.util.List;
-import java.util.Optional;
 
 /** A proposed topology, which is resent until a majority of its own voters accepts it. */
 final class TopologyProposal {
@@ -52,7 +51,7 @@ final class TopologyProposal {
       recipients = accepted.others(config.control());
     }
     for (Endpoint peer : recipients) {
-      out.toSentinel(peer, new Propose(config.control(), topology, released, Optional.of(changes)));
+      out.toSentinel(peer, new Propose(config.control(), topology, released, changes));
     }
   }
 

@@ -31,26 +31,10 @@ final class UpgradeChanges {
     if (group.isNone()) {
       return Optional.of(Refusal.tryAgain("no topology names the voting sentinels yet"));
     }
-    // A rollback must find the settings that it had, so the defaults wait for the end of the
-    // upgrade.
-    Optional<Refusal> refusal =
-        switch (step) {
-          case DEFAULTS ->
-              group.featureLevel().require(FeatureLevel.RELEASE_0_7, "a change of the defaults");
-          case REDIRECTS ->
-              group
-                  .featureLevel()
-                  .require(FeatureLevel.RELEASE_0_9, SentinelGroup.REDIRECT_FOREIGN_KEYS);
-          case SCRIPTS ->
-              group.featureLevel().require(FeatureLevel.RELEASE_0_9, SentinelGroup.SCRIPT_TIMEOUT);
-          case HOLD, FINISH -> Optional.empty();
-        };
-    if (refusal.isEmpty()) {
-      requested = Optional.of(step);
-      requestedMs = monitor.journalLatency().requestClockMs(nowMs);
-      holdsAtRequest = group.upgradeHolds();
-    }
-    return refusal;
+    requested = Optional.of(step);
+    requestedMs = monitor.journalLatency().requestClockMs(nowMs);
+    holdsAtRequest = group.upgradeHolds();
+    return Optional.empty();
   }
 
   boolean isRequested() {

@@ -101,7 +101,7 @@ public final class HistoryAdapter implements AutoCloseable {
         });
   }
 
-  /** A query fails if the peer is down or runs release 0.7. The next round tries again. */
+  /** A query fails if the peer is down. The next round tries again. */
   private void fetch(Peer peer) {
     peer.ask(DIGEST_SUBJECT, "")
         .thenComposeAsync(

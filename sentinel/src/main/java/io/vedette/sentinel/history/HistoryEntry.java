@@ -48,7 +48,7 @@ public record HistoryEntry(
         outage.startMs(),
         isObserved,
         new ClusterChange(
-            // Release 0.8's tools tell events apart by their versions.
+            // Release 0.10 gives the same outage this version.
             new TopologyVersion(0, outage.startMs()),
             outage.shards().size() == 1 ? outage.shards().getFirst() : "database",
             ClusterChange.Kind.OUTAGE,

@@ -56,7 +56,7 @@ public final class PendingChanges {
     if (!version.isNewerThan(ledger.committed().version()) || proposals.containsKey(version)) {
       return;
     }
-    proposal.changes().ifPresent(sent -> hold(version, restoreCauses(sent, nowMs), nowMs));
+    hold(version, restoreCauses(proposal.changes(), nowMs), nowMs);
   }
 
   /** Fills in the causes that a restarted leader has lost. */

@@ -3,7 +3,6 @@ package io.vedette.sentinel.view;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.Topology;
@@ -77,8 +76,7 @@ public record FailureModel(
 
   /** Returns whether every master would get a lease from its replicas for any length of time. */
   boolean servesWithoutSentinels(Set<String> lost) {
-    return topology.featureLevel().isAtLeast(FeatureLevel.RELEASE_0_9)
-        && topology.site().role() == SiteRole.PRIMARY
+    return topology.site().role() == SiteRole.PRIMARY
         && !topology.sentinels().hasStandby()
         && topology.shards().stream()
             .allMatch(

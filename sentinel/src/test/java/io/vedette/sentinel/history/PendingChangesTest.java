@@ -14,7 +14,6 @@ import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.consensus.VoteLedger;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,13 +52,6 @@ class PendingChangesTest {
     assertCommitsTheFailover(failedOver.at(new TopologyVersion(2, 2)));
   }
 
-  @Test
-  void aLaggingFollowerInventsNoChangeUnderALeaderOfRelease07() {
-    Topology later = topology("n3", 3);
-    changes.onPropose(new Propose(LEADER, later, List.of()), 0);
-    assertThat(changes.commit(later, 0)).isEmpty();
-  }
-
   private void assertCommitsTheFailover(Topology committed) {
     assertThat(changes.commit(committed, 0))
         .extracting(it -> it.version() + " " + it.description() + " " + it.explanation().cause())
@@ -67,7 +59,7 @@ class PendingChangesTest {
   }
 
   private void receive(Topology next, ProposedChanges described) {
-    changes.onPropose(new Propose(LEADER, next, List.of(), Optional.of(described)), 0);
+    changes.onPropose(new Propose(LEADER, next, List.of(), described), 0);
     ledger.accept(next);
   }
 

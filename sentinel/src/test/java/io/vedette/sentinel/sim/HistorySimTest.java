@@ -3,12 +3,6 @@ package io.vedette.sentinel.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.message.ClusterChange;
-import io.vedette.control.message.Propose;
-import io.vedette.control.message.TopologyUpdate;
-import io.vedette.protocol.topology.Shard;
-import io.vedette.protocol.topology.Topology;
-import io.vedette.protocol.topology.TopologyVersion;
-import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.history.HistoryEntry;
 import java.util.List;
@@ -63,25 +57,6 @@ class HistorySimTest {
     assertThat(leader.history.entries()).hasSize(1);
     leader.crash();
     expectCauses("shard-0", "an operator requested a handover");
-  }
-
-  @Test
-  void aChangeByALeaderOfThePreviousReleaseIsNotRecorded() {
-    SimSentinel follower = sentinels.getLast();
-    Topology base = cluster.topology();
-    Shard shard = base.shards().getFirst();
-    long epoch = base.version().epoch() + 1;
-    Topology next =
-        base.with(shard.withMaster(shard.replicas().getFirst().node(), 1, epoch))
-            .at(new TopologyVersion(epoch, 1));
-    follower.core.onMessage(
-        new Propose(sentinels.getFirst().control, next, List.of()), follower.clockMs());
-
-    assertThat(
-            follower.core.onMessage(
-                new TopologyUpdate(sentinels.getFirst().control, next), follower.clockMs()))
-        .noneMatch(Effect.RecordChanges.class::isInstance);
-    assertThat(follower.core.ledger().committed()).isEqualTo(next);
   }
 
   @Test

@@ -8,7 +8,6 @@ import io.vedette.cluster.local.HostConfiguration;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.text.TextTable;
 import io.vedette.cluster.view.ClusterInventory;
-import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.runtime.json.Json;
 import java.io.IOException;
 import java.time.DateTimeException;
@@ -99,11 +98,7 @@ final class EventsCommand implements Runnable {
       try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, inventory.access())) {
         Reply reply = sentinel.call("SENTINEL", "EVENTS");
         if (reply instanceof Reply.Failure(String message)) {
-          failures.add(
-              address
-                  + ": "
-                  + message
-                  + (reply.is(ErrorCode.ERR) ? " (the history needs release 0.8)" : ""));
+          failures.add(address + ": " + message);
         } else {
           histories.add(reply);
         }

@@ -196,8 +196,7 @@ final class ReshardCommand implements Callable<Integer> {
     Optional<List<SampledCall>> calls = sampling.fetchCalls();
     if (calls.isEmpty()) {
       ClusterException.require(
-          !isDryRun,
-          "--dry-run needs a running proxy of release 0.8 or later, and permission for CLIENT KEY-SAMPLES");
+          !isDryRun, "--dry-run needs a running proxy, and permission for CLIENT KEY-SAMPLES");
       return;
     }
     var advice = new PlacementAdvice(calls.get(), shards, newPlacement.orElse(layout.placement()));

@@ -51,7 +51,7 @@ final class SentinelSource implements SourceCluster {
     return masters;
   }
 
-  /** Returns the database-wide settings; none if the sentinel runs an earlier release. */
+  /** Returns the database-wide settings; none, with a warning, if the sentinel refuses. */
   Map<String, String> settings() throws IOException {
     Reply reply = ask("SENTINEL", "SETTINGS");
     if (reply instanceof Reply.Failure error) {

@@ -12,7 +12,6 @@ import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.UpgradeClient;
 import io.vedette.cluster.view.UpgradeView;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SentinelGroup;
 import java.io.IOException;
 import java.time.Duration;
@@ -51,15 +50,6 @@ final class UpgradeCommand implements Runnable {
   private static UpgradeClient client(ClusterInventory inventory) {
     return new UpgradeClient(
         inventory, Timeout.atMost(Duration.ofMillis(TIMEOUT_MS)), System.out::println);
-  }
-
-  private static void requireLevel(UpgradeView view, FeatureLevel level, String change) {
-    view.level()
-        .require(level, change)
-        .ifPresent(
-            refusal -> {
-              throw new ClusterException(refusal.reason());
-            });
   }
 
   @Command(
@@ -180,15 +170,12 @@ final class UpgradeCommand implements Runnable {
                       : ""));
           return 0;
         }
-        requireLevel(view, FeatureLevel.RELEASE_0_7, "a change of the defaults");
         for (String directive : known.stream().filter(missing::containsKey).toList()) {
           if (directive.equals(SentinelGroup.SCRIPT_TIMEOUT)) {
-            requireLevel(view, FeatureLevel.RELEASE_0_9, directive);
             sentinels.limitScripts();
           } else if (view.missingDefaults().containsKey(directive)) {
             sentinels.addDefaults();
           } else if (directive.equals(SentinelGroup.REDIRECT_FOREIGN_KEYS)) {
-            requireLevel(view, FeatureLevel.RELEASE_0_9, directive);
             MisplacedKeys.requireNone(
                 ClusterView.look(inventory),
                 directive + " was not applied",

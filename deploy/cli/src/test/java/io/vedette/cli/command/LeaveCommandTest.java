@@ -27,8 +27,7 @@ class LeaveCommandTest {
 
   private List<Object> topologyWithVoters(int revision, String... names) {
     List<?> voters = Stream.of(names).map(it -> List.of("name", it, "control", it + ":1")).toList();
-    List<?> group =
-        List.of("voters", voters, "has-majority", 1, "problems", List.of(), "warnings", List.of());
+    List<?> group = ScriptedProcess.group(voters);
     return List.of("epoch", 1, "revision", revision, "processes", processes, "sentinels", group);
   }
 

@@ -3,7 +3,6 @@ package io.vedette.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cli.command.ScriptedProcess.ErrorReply;
-import io.vedette.protocol.topology.FeatureLevel;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,7 +22,6 @@ class ReshardCommandTest {
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final AtomicInteger refusals = new AtomicInteger();
   private volatile int shards = 1;
-  private volatile int featureLevel = FeatureLevel.RELEASE_0_8.number();
   private volatile List<String> rules = List.of("old:");
   private volatile int acceptsForeignKeys;
   private volatile boolean checksKeys = true;
@@ -38,7 +36,10 @@ class ReshardCommandTest {
 
   private Object topology() {
     List<Object> node = proxy.entry("node", "node-1", true);
-    List<Object> fields = new ArrayList<>(List.of("upgrade", upgrade(), "placement-rules", rules));
+    List<Object> fields =
+        new ArrayList<>(
+            List.of(
+                "upgrade", ScriptedProcess.upgrade(acceptsForeignKeys), "placement-rules", rules));
     fields.addAll(
         List.of(
             "shards",
@@ -50,14 +51,6 @@ class ReshardCommandTest {
     if (checksKeys) {
       fields.addAll(List.of("misplaced-keys", misplacedKeys));
     }
-    return fields;
-  }
-
-  private List<Object> upgrade() {
-    List<Object> fields = new ArrayList<>(List.of("feature-level", featureLevel));
-    fields.addAll(List.of("supported-level", featureLevel, "held", 0, "holds", 0));
-    fields.addAll(List.of("waiting-for", List.of(), "missing-defaults", List.of()));
-    fields.addAll(List.of("accepts-foreign-keys", acceptsForeignKeys));
     return fields;
   }
 
@@ -134,13 +127,5 @@ class ReshardCommandTest {
     proxy.answer(null);
     assertThat(reshard("--shards 2")).isZero();
     assertThat(requests).containsExactly("RESHARD 2");
-  }
-
-  @Test
-  void doesNotShrinkForRulesThatTheFeatureLevelForbids() {
-    shards = 3;
-    featureLevel = FeatureLevel.RELEASE_0_8.number() - 1;
-    assertThat(reshard("--shards 1 --together a:")).isOne();
-    assertThat(requests).isEmpty();
   }
 }

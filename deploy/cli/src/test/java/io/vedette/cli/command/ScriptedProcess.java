@@ -2,6 +2,7 @@ package io.vedette.cli.command;
 
 import io.vedette.client.Address;
 import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.topology.FeatureLevel;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,7 +25,7 @@ final class ScriptedProcess implements AutoCloseable {
   private final AtomicInteger connections = new AtomicInteger();
   private volatile Function<String, Object> script;
   private volatile List<String> overrides = List.of();
-  private volatile Object problems = new ErrorReply("ERR unknown subcommand");
+  private volatile Object problems = List.of();
 
   ScriptedProcess() throws IOException {
     listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -42,6 +43,7 @@ final class ScriptedProcess implements AutoCloseable {
         command ->
             switch (command) {
               case "SENTINEL PROBLEMS" -> problems;
+              case "SENTINEL TOPOLOGY" -> withUsualFields(replies.apply(command));
               case "CONFIG OVERRIDES" -> overrides;
               default ->
                   command.startsWith("SENTINEL CONFIG")
@@ -50,12 +52,44 @@ final class ScriptedProcess implements AutoCloseable {
             });
   }
 
+  /** Adds the fields that every sentinel sends. A later field replaces an earlier one. */
+  private static Object withUsualFields(Object topology) {
+    if (!(topology instanceof List<?> given)) {
+      return topology;
+    }
+    List<Object> recovery = new ArrayList<>(List.of("findings", List.of(), "blocked", List.of()));
+    recovery.addAll(List.of("offered-topology", ""));
+    List<Object> fields = new ArrayList<>(List.of("recovery", recovery, "upgrade", upgrade(0)));
+    fields.addAll(List.of("placement-rules", List.of(), "sentinels", group(List.of())));
+    fields.addAll(given);
+    return fields;
+  }
+
+  /** Returns the section {@code sentinels} of {@code SENTINEL TOPOLOGY}. */
+  static List<Object> group(List<?> voters) {
+    return List.of("voters", voters, "has-majority", 1, "findings", List.of());
+  }
+
+  /** Returns the section {@code upgrade} of {@code SENTINEL TOPOLOGY}. */
+  static List<Object> upgrade(int acceptsForeignKeys) {
+    return upgrade(
+        FeatureLevel.SUPPORTED.number(), FeatureLevel.SUPPORTED.number(), acceptsForeignKeys);
+  }
+
+  static List<Object> upgrade(int level, int supportedLevel, int acceptsForeignKeys) {
+    List<Object> fields = new ArrayList<>(List.of("feature-level", level));
+    fields.addAll(List.of("supported-level", supportedLevel, "held", 0, "holds", 0));
+    fields.addAll(List.of("waiting-for", List.of(), "missing-defaults", List.of()));
+    fields.addAll(List.of("accepts-foreign-keys", acceptsForeignKeys));
+    return fields;
+  }
+
   /** Sets the reply to {@code CONFIG OVERRIDES}. */
   void override(String... namesAndValues) {
     overrides = List.of(namesAndValues);
   }
 
-  /** Sets the reply to {@code SENTINEL PROBLEMS}, which is otherwise unknown, as in release 0.7. */
+  /** Sets the reply to {@code SENTINEL PROBLEMS}. */
   void report(Problem problem) {
     List<String> fields = new ArrayList<>();
     problem.fields().forEach((name, value) -> fields.addAll(List.of(name, value)));

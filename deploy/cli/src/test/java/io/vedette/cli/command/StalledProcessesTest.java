@@ -145,8 +145,7 @@ class StalledProcessesTest {
   @Test
   void theRemovalOfASentinelWaitsForTheListOfVoters() {
     List<?> voters = List.of(List.of("name", "sentinel-1", "control", "sentinel-1:1"));
-    List<?> group =
-        List.of("voters", voters, "has-majority", 1, "problems", List.of(), "warnings", List.of());
+    List<?> group = ScriptedProcess.group(voters);
     var client =
         new SentinelGroupClient(inventory, LONG, _ -> report(() -> List.of("sentinels", group)));
     assertThatThrownBy(() -> client.remove("sentinel-2"))

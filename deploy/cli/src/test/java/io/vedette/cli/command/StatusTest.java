@@ -209,23 +209,15 @@ class StatusTest {
   }
 
   @Test
-  void theProblemsOfASentinelWithoutCodesAreShown() throws IOException {
+  void aClusterAtAnObsoleteLevelIsNotReadyForARollingUpgrade() throws IOException {
     try (ScriptedProcess sentinel = new ScriptedProcess()) {
-      List<?> group =
-          List.of(
-              "voters",
-              List.of(),
-              "has-majority",
-              0,
-              "problems",
-              List.of("no majority"),
-              "warnings",
-              List.of("files differ"));
       List<?> processes = List.of(sentinel.entry("sentinel", "sentinel-1", true));
-      sentinel.answerAsSentinel(_ -> List.of("processes", processes, "sentinels", group));
+      List<?> upgrade = ScriptedProcess.upgrade(4, 5, 0);
+      sentinel.answerAsSentinel(
+          _ -> List.of("epoch", 1, "processes", processes, "upgrade", upgrade));
 
       assertThat(status("--sentinel", sentinel.address().toString()))
-          .containsSubsequence("warning: files differ", "not ready:", "no majority [unclassified]");
+          .containsSubsequence("not ready:", "at feature level 4", "vedette upgrade finish");
     }
   }
 

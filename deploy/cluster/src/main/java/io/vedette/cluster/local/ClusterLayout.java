@@ -88,7 +88,7 @@ public record ClusterLayout(ClusterOptions options, List<ClusterMember> members)
     members.add(member(ports, ProcessRole.PROXY, "proxy-1", proxyPort, last.get("proxy-1")));
     ClusterOptions placed =
         former.flatMap(PreviousCluster::cpuList).map(options::withDefault).orElse(options);
-    // An existing cluster gets no replica port unasked, because release 0.7 rejects the directive.
+    // An upgrade changes no setting, so an existing cluster opens no further port.
     int replicaPort = former.map(PreviousCluster::replicaPort).orElse(0);
     if (former.isEmpty() || replicaPort != 0) {
       placed =
@@ -235,8 +235,8 @@ public record ClusterLayout(ClusterOptions options, List<ClusterMember> members)
       case NODE -> {
         lines.add("dir " + quoted(member.dataDir(dir).toString()));
         options.password().ifPresent(password -> lines.add("masterauth " + quoted(password)));
-        if (!options.sets(SaveOnShutdown.DIRECTIVE)) {
-          lines.add(SaveOnShutdown.DIRECTIVE + " " + SaveOnShutdown.VALUE);
+        if (!options.sets("shutdown-on-sigterm")) {
+          lines.add("shutdown-on-sigterm save");
         }
       }
       case SENTINEL -> {

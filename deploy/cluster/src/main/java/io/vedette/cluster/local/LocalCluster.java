@@ -246,7 +246,6 @@ public final class LocalCluster {
           ClusterStateFile state = reviveAndAwait(timeout, progress);
           // A process that was not running has just been started.
           chosen.removeIf(member -> state.idOf(member).pid() != before.idOf(member).pid());
-          SaveOnShutdown.ask(state);
           return new RollingRestart(this, state, timeout, progress).run(chosen);
         });
   }
@@ -436,8 +435,7 @@ public final class LocalCluster {
    * @return the number of processes found
    */
   public int down(Consumer<String> progress) {
-    return end(
-        ClusterShutdown.saving(dir, progress), () -> running().ifPresent(SaveOnShutdown::ask));
+    return end(ClusterShutdown.saving(dir, progress));
   }
 
   /**
@@ -463,13 +461,12 @@ public final class LocalCluster {
 
   /** Like {@link #destroy()}, with a different grace period. */
   int destroy(Duration grace) {
-    return end(ClusterShutdown.forced(dir, grace), () -> {});
+    return end(ClusterShutdown.forced(dir, grace));
   }
 
-  private int end(ClusterShutdown shutdown, Runnable preparation) {
+  private int end(ClusterShutdown shutdown) {
     refuseRenamed();
     try (ShutdownMarker _ = new ShutdownMarker(dir)) {
-      preparation.run();
       List<Found> found = ClusterProcesses.of(dir);
       shutdown.stop(found);
       // An exiting process has no command line, so only the state file identifies it.

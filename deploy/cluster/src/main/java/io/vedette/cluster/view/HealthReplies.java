@@ -13,7 +13,7 @@ import io.vedette.protocol.topology.SentinelGroup;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the records of a cluster's health from the replies of a sentinel of any release. */
+/** Reads the records of a cluster's health from the replies of a sentinel. */
 final class HealthReplies {
   private static final Reply TRUE = new Reply.Number(1);
 
@@ -29,15 +29,6 @@ final class HealthReplies {
         .toList();
   }
 
-  /** Reads the problems in a section of {@code SENTINEL TOPOLOGY}. Release 0.7 has no codes. */
-  static List<Problem> findings(Map<String, Reply> section) {
-    return section.containsKey("findings")
-        ? problems(section.get("findings"))
-        : texts(section, "problems").stream()
-            .map(text -> ProblemCode.UNCLASSIFIED.of(Problem.CLUSTER, text))
-            .toList();
-  }
-
   static ZoneView zone(Reply zone) {
     Map<String, Reply> fields = zone.fields();
     return new ZoneView(
@@ -50,9 +41,6 @@ final class HealthReplies {
   }
 
   static GroupView group(Map<String, Reply> topology) {
-    if (!topology.containsKey("sentinels")) {
-      return GroupView.NONE;
-    }
     Map<String, Reply> fields = topology.get("sentinels").fields();
     return new GroupView(
         fields.get("voters").items().stream()
@@ -63,19 +51,16 @@ final class HealthReplies {
                         Endpoint.parse(it.get("control").text()), it.get("name").text()))
             .toList(),
         fields.get("has-majority").equals(TRUE),
-        findings(fields),
+        problems(fields.get("findings")),
         texts(fields, "warnings"),
-        texts(topology.getOrDefault("upgrade", new Reply.Nil()).fields(), "waiting-for"));
+        texts(topology.get("upgrade").fields(), "waiting-for"));
   }
 
-  /** Reads the field {@code recovery} of {@code SENTINEL TOPOLOGY}, which earlier releases lack. */
+  /** Reads the field {@code recovery} of {@code SENTINEL TOPOLOGY}. */
   static RecoveryView recovery(Reply reply) {
-    if (reply == null) {
-      return RecoveryView.NONE;
-    }
     Map<String, Reply> fields = reply.fields();
     return new RecoveryView(
-        findings(fields),
+        problems(fields.get("findings")),
         texts(fields, "data-losses"),
         fields.get("blocked").items().stream().map(it -> blockedShard(it.fields())).toList(),
         fields.get("offered-topology").text(),
@@ -86,7 +71,7 @@ final class HealthReplies {
     return new BlockedShard(
         fields.get("name").text(),
         number(fields, "has-master") == 1,
-        fields.containsKey("cut-off-master") ? fields.get("cut-off-master").text() : "",
+        fields.get("cut-off-master").text(),
         fields.get("copies").items().stream().map(it -> holding(it.fields())).toList());
   }
 
@@ -97,7 +82,7 @@ final class HealthReplies {
         number(fields, "voter") == 1,
         number(fields, "data-epoch"),
         number(fields, "offset"),
-        fields.containsKey("lost-bytes") ? number(fields, "lost-bytes") : 0);
+        number(fields, "lost-bytes"));
   }
 
   private static long number(Map<String, Reply> fields, String name) {

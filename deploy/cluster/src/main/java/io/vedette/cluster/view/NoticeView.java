@@ -4,7 +4,6 @@ import io.vedette.client.Reply;
 import io.vedette.protocol.health.CertificateRenewal;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +43,6 @@ public record NoticeView(List<Problem> configuration, SortedMap<String, Long> ce
               }
             });
     return new NoticeView(List.copyOf(warnings), days);
-  }
-
-  List<Problem> problems() {
-    List<Problem> problems = new ArrayList<>(configuration);
-    certificateDays.forEach(
-        (name, days) -> CertificateRenewal.check(name, days).ifPresent(problems::add));
-    return problems;
   }
 
   /** Returns the problems as sentences, with one for all certificates. */

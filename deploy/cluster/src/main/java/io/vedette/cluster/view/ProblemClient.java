@@ -42,9 +42,6 @@ public final class ProblemClient {
         .filter(
             it -> it.code() == ProblemCode.DISK_FAILED || observed.stream().noneMatch(it::isSameAs))
         .forEach(all::add);
-    warnings(view, site).stream()
-        .filter(it -> diagnosed.stream().noneMatch(other -> other.cause().equals(it.cause())))
-        .forEach(all::add);
     all.addAll(proxiesWithAnotherPassword(view));
     return Problem.ordered(all);
   }
@@ -92,10 +89,7 @@ public final class ProblemClient {
     }
   }
 
-  /**
-   * Prefers the sentinel's diagnosis where it knows more. During an upgrade, the view can also come
-   * from a sentinel that reports no codes.
-   */
+  /** Prefers the sentinel's diagnosis where it knows more. */
   private static Problem classify(Problem observed, List<Problem> diagnosed) {
     return diagnosed.stream()
         .filter(
@@ -134,21 +128,5 @@ public final class ProblemClient {
       // Another sentinel may answer.
       return Optional.empty();
     }
-  }
-
-  /** Returns the warnings in the view. Sentinels of release 0.7 report them only there. */
-  private static List<Problem> warnings(ClusterView view, SiteStatus site) {
-    List<Problem> warnings = new ArrayList<>(site.health().warnings());
-    view.zoneWarnings()
-        .forEach(text -> warnings.add(ProblemCode.ZONE_AT_RISK.of(Problem.CLUSTER, text)));
-    view.group()
-        .warnings()
-        .forEach(text -> warnings.add(ProblemCode.CONFIGURATION.of(Problem.CLUSTER, text)));
-    warnings.addAll(view.notices().problems());
-    view.recovery()
-        .dataLosses()
-        .forEach(
-            text -> warnings.add(ProblemCode.DATA_LOSS.of(Problem.CLUSTER, "data loss: " + text)));
-    return warnings;
   }
 }

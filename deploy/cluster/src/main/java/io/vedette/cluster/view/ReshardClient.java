@@ -14,7 +14,6 @@ import io.vedette.cluster.Timeout;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.slot.KeyPlacement;
-import io.vedette.protocol.topology.SiteStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,19 +121,9 @@ public final class ReshardClient {
     ShardLayout layout = layout();
     if (shards == 1 && layout.shards() > 1 && !layout.placement().equals(placement)) {
       // The sentinels would refuse the rules only after all data has moved.
-      requireRulesAllowed(layout);
       ClusterException.require(
           !placement.hasRules() || !servesClusterClients(layout.masters().getFirst()),
           "placement rules cannot be combined with 'cluster-clients yes': turn it off, or use hash tags");
-      if (!layout.placement().hasRules()) {
-        SiteStatus.parse(sentinels.call("INFO", "sentinel").text())
-            .health()
-            .rulesRefusal()
-            .ifPresent(
-                refusal -> {
-                  throw new ClusterException(refusal.reason());
-                });
-      }
       // Setting the current rules changes nothing, but checks the permission.
       submit(placementRequest(layout.placement()));
       resume(1);
@@ -162,12 +151,6 @@ public final class ReshardClient {
     return command.toArray(String[]::new);
   }
 
-  private static void requireRulesAllowed(ShardLayout layout) {
-    ClusterException.require(
-        layout.allowsRules(),
-        "placement rules need a finished upgrade to release 0.8; see 'vedette upgrade --help'");
-  }
-
   /** Returns false if the node does not answer, which leaves the check to the sentinels. */
   private boolean servesClusterClients(Address node) {
     try (RespClient client = RespClient.connect(node, QUERY_TIMEOUT_MS, access)) {
@@ -186,7 +169,6 @@ public final class ReshardClient {
     if (layout.placement().equals(placement)) {
       return;
     }
-    requireRulesAllowed(layout);
     long startMs = nowMs();
     while (true) {
       submit(placementRequest(placement));
@@ -201,7 +183,7 @@ public final class ReshardClient {
     }
   }
 
-  /** Like {@link #begin(int)}, but leaves automatic rebalancing as it is. Needs release 0.7. */
+  /** Like {@link #begin(int)}, but leaves automatic rebalancing as it is. */
   public void beginDrill(int shards) {
     submit("SENTINEL", "RESHARD", Integer.toString(shards), "DRILL");
   }

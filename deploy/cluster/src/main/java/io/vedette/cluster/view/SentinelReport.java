@@ -68,6 +68,10 @@ record SentinelReport(
                 : message);
       }
       Map<String, Reply> replyFields = answer.fields();
+      Optional<UpgradeView> upgrade = UpgradeView.of(replyFields.get("upgrade"));
+      if (upgrade.filter(it -> !it.supportedLevel().isObsolete()).isEmpty()) {
+        return silent(sentinel, true, "its release is too old; use the 'vedette' of that release");
+      }
       return new SentinelReport(
           sentinel,
           true,
@@ -85,7 +89,7 @@ record SentinelReport(
               .toList(),
           HealthReplies.recovery(replyFields.get("recovery")),
           HealthReplies.group(replyFields),
-          UpgradeView.of(replyFields.get("upgrade")),
+          upgrade,
           ReshardClient.moves(replyFields),
           placement(replyFields),
           client.call("SENTINEL", "CONFIG", "GET", "shards", "replicas").fields());
@@ -94,12 +98,10 @@ record SentinelReport(
     }
   }
 
-  /** Returns the placement in a {@code SENTINEL TOPOLOGY} reply. Release 0.7 lists no rules. */
+  /** Returns the placement in a {@code SENTINEL TOPOLOGY} reply. */
   static KeyPlacement placement(Map<String, Reply> topology) {
     return KeyPlacement.of(
-        topology.getOrDefault("placement-rules", new Reply.Nil()).items().stream()
-            .map(Reply::text)
-            .toList());
+        topology.get("placement-rules").items().stream().map(Reply::text).toList());
   }
 
   private static SentinelReport silent(Address sentinel, boolean hasResponded, String refusal) {

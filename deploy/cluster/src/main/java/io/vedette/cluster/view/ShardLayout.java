@@ -3,7 +3,6 @@ package io.vedette.cluster.view;
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.protocol.slot.KeyPlacement;
-import io.vedette.protocol.topology.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 
@@ -11,7 +10,6 @@ import java.util.Map;
  * The shards and placement rules that a sentinel reports.
  *
  * @param masters the master of each shard
- * @param allowsRules whether the cluster's feature level includes placement rules
  * @param acceptsForeignKeys whether a shard's own port accepts the keys of other shards
  * @param checksKeys whether the sentinels check for such keys before the first migration
  * @param hasMisplacedKeys whether that check has found keys that are still there
@@ -19,7 +17,6 @@ import java.util.Map;
 public record ShardLayout(
     List<Address> masters,
     KeyPlacement placement,
-    boolean allowsRules,
     boolean acceptsForeignKeys,
     boolean checksKeys,
     boolean hasMisplacedKeys) {
@@ -29,17 +26,11 @@ public record ShardLayout(
             .map(shard -> shard.fields().get("master").fields())
             .map(SentinelReport::address)
             .toList();
-    Reply rules = topology.get("placement-rules");
-    if (rules == null) {
-      return new ShardLayout(masters, KeyPlacement.DEFAULT, false, false, false, false);
-    }
     Map<String, Reply> upgrade = topology.get("upgrade").fields();
-    int level = Integer.parseInt(upgrade.get("feature-level").text());
     return new ShardLayout(
         masters,
-        KeyPlacement.of(rules.items().stream().map(Reply::text).toList()),
-        level >= FeatureLevel.RELEASE_0_8.number(),
-        upgrade.getOrDefault("accepts-foreign-keys", new Reply.Nil()).text().equals("1"),
+        SentinelReport.placement(topology),
+        upgrade.get("accepts-foreign-keys").text().equals("1"),
         topology.containsKey("misplaced-keys"),
         !misplacedKeys(topology).isEmpty());
   }

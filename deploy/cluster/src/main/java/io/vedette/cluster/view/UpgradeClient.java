@@ -31,16 +31,12 @@ public final class UpgradeClient {
     this.progress = progress;
   }
 
-  /** Returns the current state. Fails unless a sentinel that knows feature levels responds. */
+  /** Returns the current state. Fails unless a sentinel with a topology responds. */
   public UpgradeView view() {
     List<SentinelReport> reports = sentinels.reports();
     if (reports.isEmpty()) {
       caller.awaitResponse();
       reports = sentinels.reports();
-    }
-    if (!reports.isEmpty() && reports.stream().allMatch(it -> it.upgrade().isEmpty())) {
-      throw new ClusterException(
-          "nothing was changed, because no sentinel that responds supports feature levels; upgrade one sentinel first");
     }
     return UpgradeView.newest(reports)
         .orElseThrow(() -> new ClusterException("no sentinel with a topology responds"));
@@ -89,7 +85,7 @@ public final class UpgradeClient {
   private UpgradeView commit(String step, Predicate<UpgradeView> isDone) {
     view();
     sentinels.commit(
-        it -> it.upgrade().isPresent() && it.epoch() > 0,
+        it -> it.epoch() > 0,
         it -> it.upgrade().filter(isDone).isPresent(),
         timeout,
         progress,

@@ -12,9 +12,15 @@ class UpgradeViewTest {
   void aRollbackNeedsAHold() {
     UpgradeView view =
         new UpgradeView(
-            FeatureLevel.RELEASE_0_6, FeatureLevel.SUPPORTED, false, 0, List.of(), Map.of(), false);
+            FeatureLevel.RELEASE_0_10,
+            FeatureLevel.SUPPORTED,
+            false,
+            0,
+            List.of(),
+            Map.of(),
+            false);
     assertThat(view.summary())
-        .isEqualTo("feature level 1; a rollback to 0.6 needs 'vedette upgrade hold' first");
+        .isEqualTo("feature level 5; a rollback to 0.10 needs 'vedette upgrade hold' first");
   }
 
   @Test

@@ -8,17 +8,12 @@ import java.util.List;
  * @param lines the lines of {@code INFO cluster} that report them
  */
 public record LockTables(List<String> lines) {
-  public static final List<String> FIELDS =
+  private static final List<String> FIELDS =
       List.of("transaction_locks", "transaction_commit_records");
 
   public static LockTables parse(String info) {
     return new LockTables(
         info.lines().filter(line -> FIELDS.contains(line.split(":", 2)[0])).toList());
-  }
-
-  /** Whether the master reports both tables. Earlier releases do not. */
-  public boolean isComplete() {
-    return lines.size() == FIELDS.size();
   }
 
   /** Whether every reported table is empty. */

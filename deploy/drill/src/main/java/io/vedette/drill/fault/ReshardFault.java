@@ -3,25 +3,18 @@ package io.vedette.drill.fault;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ReshardClient;
-import io.vedette.protocol.topology.FeatureLevel;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 
 /** Adds one shard to the database and removes it again afterward. */
 final class ReshardFault implements FaultInjector {
   private final ReshardClient moves;
   private final int shards;
-  private final IntConsumer reshard;
   private boolean isInjected;
   private boolean isAccepted;
 
   ReshardFault(ClusterInventory roster) {
     this.moves = new ReshardClient(roster, _ -> {});
-    ClusterView view = ClusterView.look(roster);
-    this.shards = view.shards().size();
-    boolean isUpgraded =
-        view.upgrade().filter(it -> it.level().isAtLeast(FeatureLevel.RELEASE_0_7)).isPresent();
-    this.reshard = isUpgraded ? moves::beginDrill : moves::begin;
+    this.shards = ClusterView.look(roster).shards().size();
   }
 
   @Override
@@ -32,7 +25,7 @@ final class ReshardFault implements FaultInjector {
   @Override
   public void injectFault() {
     isInjected = true;
-    reshard.accept(shards + 1);
+    moves.beginDrill(shards + 1);
     isAccepted = true;
   }
 
@@ -52,7 +45,7 @@ final class ReshardFault implements FaultInjector {
     if (isInjected) {
       moves.cancel();
       moves.await(0);
-      reshard.accept(shards);
+      moves.beginDrill(shards);
       moves.await(shards);
     }
   }

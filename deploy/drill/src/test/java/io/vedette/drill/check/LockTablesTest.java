@@ -2,7 +2,6 @@ package io.vedette.drill.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,12 +16,6 @@ class LockTablesTest {
                 + "\r\ntransaction_locks_total:7\r\ntransaction_commit_records:"
                 + records
                 + "\r\n");
-    assertThat(tables.isComplete()).isTrue();
     assertThat(tables.isEmpty()).isEqualTo(isEmpty);
-  }
-
-  @Test
-  void infoWithoutLockTableFieldsIsIncomplete() {
-    assertThat(LockTables.parse("# Cluster\r\ncluster_enabled:0\r\n").isComplete()).isFalse();
   }
 }

@@ -22,13 +22,13 @@ import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.service.OutageLog;
 import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.process.MemberContext;
 import io.vedette.runtime.process.Watchdog;
 import io.vedette.transport.BindAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -131,7 +131,7 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
   private void onObsolete(TopologyUpdate update) {
     if (topology.isNone()) {
       levelGuard
-          .onTopology(update, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))
+          .onTopology(update, MonotonicClock.nowMs())
           .ifPresent(
               reason -> {
                 LOG.error("{}", reason);

@@ -2,7 +2,6 @@ package io.vedette.node.engine.admission;
 
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.slot.KeyPlacement;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.store.command.Session;
 
 /**
@@ -129,11 +128,6 @@ public interface CopyState {
   /** Whether this copy's shard owns all slots, and therefore every key. */
   default boolean ownsAllSlots() {
     return true;
-  }
-
-  /** Returns the level of the newest known topology. */
-  default FeatureLevel featureLevel() {
-    return FeatureLevel.RELEASE_0_6;
   }
 
   /** Returns the mapping of keys to slots in the newest known topology. */

@@ -18,7 +18,6 @@ import io.vedette.node.subsystem.replication.master.ReplicaProgress;
 import io.vedette.node.subsystem.replication.master.ReplicaQuorum;
 import io.vedette.node.subsystem.snapshot.RdbSaver;
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Retention;
 import io.vedette.protocol.topology.Shard;
 import java.util.ArrayList;
@@ -56,7 +55,6 @@ public final class ConditionReporter implements Subsystem {
   private BooleanSupplier hasOnlyReplicaLease = () -> false;
   private Retention retention = Retention.CACHE;
   private boolean hasStalledAsMaster;
-  private FeatureLevel level = FeatureLevel.RELEASE_0_6;
 
   /** Null until a topology names the shard. */
   private Shard shard;
@@ -96,8 +94,7 @@ public final class ConditionReporter implements Subsystem {
   }
 
   /** Applies the shard's voters from a new topology. The copy has already taken its role. */
-  void follow(Shard newShard, boolean isMaster, FeatureLevel newLevel) {
-    level = newLevel;
+  void follow(Shard newShard, boolean isMaster) {
     Shard before = shard;
     shard = newShard;
     if (!isMaster) {
@@ -157,10 +154,6 @@ public final class ConditionReporter implements Subsystem {
         || replica.lagMs(nowMs) < IsolationDetector.MAX_ACK_AGE_MS;
   }
 
-  FeatureLevel level() {
-    return level;
-  }
-
   CopyCondition condition() {
     boolean isLoading =
         copy.state().isLoading()
@@ -188,7 +181,7 @@ public final class ConditionReporter implements Subsystem {
         replication.replicaRole().isReplicating(copy.clock().monotonicMs())
             ? CopyActivity.REPLICATING
             : CopyActivity.IDLE,
-        level.isAtLeast(FeatureLevel.RELEASE_0_9) ? overdueScript.get().orElse("") : "",
+        overdueScript.get().orElse(""),
         hasOnlyReplicaLease.getAsBoolean());
   }
 
@@ -207,17 +200,11 @@ public final class ConditionReporter implements Subsystem {
     DiskHealth health = diskHealth();
     hasStalledAsMaster =
         health == DiskHealth.STALLED && (hasStalledAsMaster || !replication.isReplica());
-    if (health != DiskHealth.STALLED) {
-      return health;
-    }
     if (replication.isReplica() && hasStalledAsMaster && aof.areWritesBlocked()) {
       // The successor would wait for the same disk that has caused the handover.
       return DiskHealth.FAILED;
     }
-    if (level.isAtLeast(FeatureLevel.RELEASE_0_7)) {
-      return health;
-    }
-    return replication.isReplica() ? DiskHealth.SLOW : DiskHealth.FAILED;
+    return health;
   }
 
   private DiskHealth diskHealth() {

@@ -43,7 +43,6 @@ import io.vedette.node.subsystem.replication.ReplicationSubsystem;
 import io.vedette.node.subsystem.replication.common.ReplicationListener;
 import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.Topology;
@@ -108,7 +107,6 @@ public final class ControlSubsystem implements Subsystem {
   private TopologyUpdate deferred;
 
   private boolean writesHeld;
-  private boolean proxiesSendKeepalives;
 
   /** The time until which every health report includes the copy's memory and load statistics. */
   private long reportWeightUntilMs;
@@ -243,10 +241,7 @@ public final class ControlSubsystem implements Subsystem {
     reportLateWeight();
     releaseWrites();
     // A proxy sends nothing on a socket that it drains after a handover.
-    if (proxiesSendKeepalives
-        && control.role() == CopyRole.MASTER
-        && !control.isHandingOver()
-        && !isDataInconsistent()) {
+    if (control.role() == CopyRole.MASTER && !control.isHandingOver() && !isDataInconsistent()) {
       silentProxies.tick(clock.monotonicMs());
     }
   }
@@ -391,11 +386,8 @@ public final class ControlSubsystem implements Subsystem {
       return;
     }
     switch (message) {
-      case HealthCheck check when isUnavailable() -> {
-        if (conditions.level().isAtLeast(FeatureLevel.RELEASE_0_9)) {
+      case HealthCheck check when isUnavailable() ->
           outbox.send(check.from(), new FilesDamaged(node.control(), check.shard(), node.name()));
-        }
-      }
       case HealthCheck check -> {
         down.on(check, clock.monotonicMs());
         HealthReport report = control.onHealthCheck(check, clock.leaseMs());
@@ -434,17 +426,12 @@ public final class ControlSubsystem implements Subsystem {
           confirm.onRoleLost();
         }
         grantor.follow(update.topology(), control.shardName());
-        restarts.onTopology(update.topology());
-        proxiesSendKeepalives |=
-            update.topology().featureLevel().isAtLeast(FeatureLevel.RELEASE_0_7);
+        restarts.update();
         SiteRole site = control.site().role();
         replication.settings().acknowledgesAll = !site.ownsStreams();
         replication.settings().relayMayAdvance = site.isFollowing();
         boolean isMaster = control.role() == CopyRole.MASTER;
-        control
-            .shard()
-            .ifPresent(
-                shard -> conditions.follow(shard, isMaster, update.topology().featureLevel()));
+        control.shard().ifPresent(shard -> conditions.follow(shard, isMaster));
         OptionalLong masterEpoch =
             isMaster ? OptionalLong.of(control.epoch()) : OptionalLong.empty();
         subscribers.onTopology(update.topology(), control.shardName(), masterEpoch, dataEpoch);

@@ -5,7 +5,6 @@ import io.vedette.control.message.MessageCodec;
 import io.vedette.control.message.TopologyUpdate;
 import io.vedette.control.state.LwwStore;
 import io.vedette.protocol.topology.DatabaseCheck;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyStamp;
 import java.util.Base64;
@@ -35,7 +34,7 @@ public final class StoredTopology {
 
   private final NodeIdentity node;
   private final LwwStore store;
-  private volatile Topology newest;
+  private Topology newest;
 
   /** Reads the store, and blocks while doing so. */
   public StoredTopology(NodeIdentity node, LwwStore store) {
@@ -55,11 +54,6 @@ public final class StoredTopology {
       LOG.warn("Ignoring the file 'topology' in the data directory: {}", e.getMessage());
       return Topology.none();
     }
-  }
-
-  /** Thread-safe. */
-  public FeatureLevel featureLevel() {
-    return newest.featureLevel();
   }
 
   public TopologyStamp stamp() {

@@ -43,7 +43,7 @@ public final class MessageOutbox {
   /** Whether this command of a client's transaction or script must pass through the outbox. */
   public boolean carries(Session client, CommandSpec spec, CommandBatch batch, int command) {
     return client.proxy() != null
-        && ChannelKeys.usesSharedSlot(state.get().featureLevel(), spec, batch, command)
+        && ChannelKeys.usesSharedSlot(spec, batch, command)
         && (!state.get().owns(ChannelKeys.SHARED_SLOT) || hasMessagesForOwnSlot());
   }
 

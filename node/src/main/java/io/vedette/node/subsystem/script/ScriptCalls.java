@@ -203,8 +203,7 @@ final class ScriptCalls {
     ScriptHost host = run.host;
     byte[] bytes =
         host.call(
-            TransactionCommand.of(
-                session.db(), run.protocol, true, spec, words, 0, copy.featureLevel()),
+            TransactionCommand.of(session.db(), run.protocol, true, spec, words, 0),
             use,
             predictor);
     if (host.isAborted()) {
@@ -247,9 +246,7 @@ final class ScriptCalls {
             && !spec.has(CommandFlag.NOSCRIPT)
             && !(run.isReadOnly() && spec.mayReplicate())
             && access.denial(session.client(), spec, words, 0, database) == null;
-    return isPermitted
-        ? TransactionCommand.of(database, protocol, true, spec, words, 0, copy.featureLevel())
-        : null;
+    return isPermitted ? TransactionCommand.of(database, protocol, true, spec, words, 0) : null;
   }
 
   /** Whether the caller's user may run the command; null if the command is unknown. */

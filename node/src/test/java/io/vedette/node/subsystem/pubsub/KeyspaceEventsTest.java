@@ -36,12 +36,6 @@ class KeyspaceEventsTest {
   }
 
   @Test
-  void anEarlierReleaseAcceptsAllEventsButNotArrayEventsAlone() {
-    assertThat(EventSelection.parse("KEA").isNewerThanRedis7()).isFalse();
-    assertThat(EventSelection.parse("KEa").isNewerThanRedis7()).isTrue();
-  }
-
-  @Test
   void rejectsUnknownEventFlags() {
     assertThat(EventSelection.parse("KEq")).isNull();
   }

@@ -8,7 +8,6 @@ import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -76,13 +75,9 @@ class ConnectionOrderSimTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void messagesLeaveTheirChannelsShardInOrderAndAfterEarlierWrites(long seed) {
-    assertMessagesInOrder(seed, FeatureLevel.RELEASE_0_7, 1);
-    assertMessagesInOrder(seed, FeatureLevel.RELEASE_0_8, 2);
-  }
-
-  private static void assertMessagesInOrder(long seed, FeatureLevel level, int channelShard) {
+    int channelShard = 2;
     Random random = new Random(seed);
-    ShardsRig sim = new ShardsRig(random, 3, 1, level);
+    ShardsRig sim = new ShardsRig(random, 3, 1);
     FakeClient client = sim.proxies.getFirst().client();
     ShardRig.Connection subscriber = sim.shards.get(channelShard).connect();
     subscriber.offer(CommandText.of("SUBSCRIBE", "c"));

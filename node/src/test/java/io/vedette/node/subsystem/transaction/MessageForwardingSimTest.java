@@ -9,7 +9,6 @@ import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.ChannelKeys;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
@@ -44,11 +43,7 @@ class MessageForwardingSimTest {
   }
 
   private FakeClient start(Random random) {
-    return start(random, FeatureLevel.RELEASE_0_8);
-  }
-
-  private FakeClient start(Random random, FeatureLevel level) {
-    sim = new ShardsRig(random, 3, 2, level);
+    sim = new ShardsRig(random, 3, 2);
     subscriber = sim.shards.get(CHANNEL_SHARD).connect();
     subscriber.offer(CommandText.of("SUBSCRIBE", "news"));
     subscriber.take();
@@ -120,7 +115,7 @@ class MessageForwardingSimTest {
 
   @Test
   void aWatchedTransactionIsForwardedUnlessItIsLarge() {
-    FakeClient client = start(new Random(1), FeatureLevel.RELEASE_0_9);
+    FakeClient client = start(new Random(1));
     sim.shards.forEach(shard -> shard.pubSub.outbox().setAccepting(false));
     sim.call(client, "WATCH " + KEY, "INCR " + KEY, "MULTI", "PUBLISH news m0", "EXEC");
     sim.call(client, "WATCH " + KEY, "MULTI", "INCR " + KEY, "PUBLISH news m1", "EXEC");

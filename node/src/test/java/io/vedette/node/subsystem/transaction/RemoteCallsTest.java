@@ -131,10 +131,10 @@ class RemoteCallsTest {
     ShardRig coordinator = rig.shards.getFirst();
     long offset = coordinator.log.offset();
     ShardRig.Connection subscriber = coordinator.connect();
-    subscriber.send("SUBSCRIBE news");
+    subscriber.send("SUBSCRIBE {b}news");
     rig.deaf.add(2);
     String script =
-        "local keys=KEYS call('set','{b}new',1) call('publish','news',1) call('select',1)"
+        "local keys=KEYS call('set','{b}new',1) call('publish','{b}news',1) call('select',1)"
             + " local a=coroutine.wrap(function() return call('incr','a') end)()"
             + " return {a,keys[1],KEYS[2],call('exists','b')}";
     client.send(eval(script));
@@ -152,7 +152,7 @@ class RemoteCallsTest {
 
     rig.deaf.clear();
     assertThat(replyOf(client)).isEqualTo("*4|:1|$1|b|$1|c|:0");
-    assertThat(subscriber.take()).isEqualTo("*3 $7 message $4 news $1 1");
+    assertThat(subscriber.take()).isEqualTo("*3 $7 message $7 {b}news $1 1");
   }
 
   @Test

@@ -14,8 +14,6 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyScanner;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.FeatureLevel;
-import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.command.ProxySocket;
@@ -114,13 +112,7 @@ public final class ShardsRig {
   }
 
   public ShardsRig(Random random, int shardCount, int proxyCount) {
-    this(random, shardCount, proxyCount, FeatureLevel.RELEASE_0_6);
-  }
-
-  ShardsRig(Random random, int shardCount, int proxyCount, FeatureLevel level) {
-    this.topology =
-        ProxyHarness.topology(shardCount, 1, 1)
-            .withSentinels(SentinelGroup.NONE.withFeatureLevel(level));
+    this.topology = ProxyHarness.topology(shardCount, 1, 1);
     this.random = random;
     for (int i = 0; i < shardCount; i++) {
       int from = i;
@@ -128,7 +120,6 @@ public final class ShardsRig {
           new ShardRig(
               DebugAccess.NO, "shard-" + i, (to, listener) -> connect(from, to, listener)));
       shards.get(i).transactions.onTopology(topology);
-      shards.get(i).state.featureLevel = level;
       shards.get(i).policy.maxClients = 1000;
       shards.get(i).state.slots = SlotSet.even(i, shardCount);
     }

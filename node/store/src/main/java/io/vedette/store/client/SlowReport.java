@@ -14,7 +14,7 @@ import java.util.List;
  * @param lockMicros the part of the duration in which the proxy held the command for a lock
  * @param memoryMicros the part in which the proxy held it for lack of memory
  * @param defaultCause the cause of the time that neither the proxy nor the master has measured
- * @param user the client's ACL user; empty below {@link #STALL_MICROS}, and from release 0.9
+ * @param user the client's ACL user; empty below {@link #STALL_MICROS}
  * @param commands the {@linkplain SlowLogRules#excerpt excerpt} of the command, or those of a
  *     transaction's commands followed by EXEC
  */
@@ -30,7 +30,7 @@ public record SlowReport(
   /** An execution of this duration becomes an event. */
   public static final long STALL_MICROS = 1_000_000;
 
-  /** The user travels as a first command of this name, which a master of release 0.9 ignores. */
+  /** The user travels as a first command of this name, as release 0.10 sends it. */
   private static final String USER = "VEDETTE-USER";
 
   private static final int AGE = 2;

@@ -69,13 +69,6 @@ public record EventSelection(int classes, String channels) {
     return Stream.of(EventChannel.values()).anyMatch(it -> it.hasSubkeys() && has(it));
   }
 
-  /** Whether it has a letter that Redis 7, and Vedette before 0.10, refuse. */
-  public boolean isNewerThanRedis7() {
-    return hasSubkeys()
-        || (classes & ALL) != ALL && (classes & EventClass.ARRAY.bit()) != 0
-        || (classes & (EventClass.OVERWRITTEN.bit() | EventClass.TYPE_CHANGED.bit())) != 0;
-  }
-
   /** Whether notifications for new keys or key misses are enabled. */
   public boolean watchesKeys() {
     return (enabledClasses() & (EventClass.NEW.bit() | EventClass.KEY_MISS.bit())) != 0;

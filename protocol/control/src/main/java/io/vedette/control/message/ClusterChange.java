@@ -79,7 +79,7 @@ public record ClusterChange(
   public static void write(WireWriter out, ClusterChange change) {
     TopologyCodec.write(out, change.version);
     out.writeString(change.subject);
-    // Release 0.9 can store, pass on and show an incident only under a kind that it knows.
+    // Release 0.10 and its history files have an incident under the kind OUTAGE.
     out.writeByte((change.kind.isIncident() ? Kind.OUTAGE : change.kind).ordinal());
     out.writeString(change.description);
     out.writeString(change.explanation.cause);

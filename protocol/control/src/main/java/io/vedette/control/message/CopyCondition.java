@@ -1,7 +1,6 @@
 package io.vedette.control.message;
 
 import io.vedette.protocol.confirm.ConfirmPolicy;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Retention;
 import java.util.List;
 
@@ -20,7 +19,7 @@ import java.util.List;
  * @param writtenOffset the end of the last write, without the heartbeats that follow it
  * @param policy the database's {@code confirm-writes}, or its {@code confirm-fallback}
  * @param overdueScript describes a script that has exceeded its time limit and cannot be killed;
- *     empty if there is none, and below {@link FeatureLevel#RELEASE_0_9}
+ *     empty if there is none
  * @param hasOnlyReplicaLease whether this master serves without a lease from the sentinels
  */
 public record CopyCondition(
@@ -40,7 +39,7 @@ public record CopyCondition(
   /** Set in the byte of the activity if an overdue script follows. */
   private static final int HAS_SCRIPT = 0x40;
 
-  /** Another flag in that byte. Neither is set below {@link FeatureLevel#RELEASE_0_9}. */
+  /** Another flag in that byte. */
   private static final int HAS_REPLICA_LEASE = 0x20;
 
   /** The condition in a report that is still being assembled. */

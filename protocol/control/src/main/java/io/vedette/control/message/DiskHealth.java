@@ -1,7 +1,5 @@
 package io.vedette.control.message;
 
-import io.vedette.protocol.topology.FeatureLevel;
-
 /** The state of a shard copy's disk. */
 public enum DiskHealth {
   OK,
@@ -9,7 +7,7 @@ public enum DiskHealth {
   SLOW,
   /** The last operation failed, or one has not ended in 10 s. */
   FAILED,
-  /** An operation has not ended in 2 s. Reported from {@link FeatureLevel#RELEASE_0_7} on. */
+  /** An operation has not ended in 2 s. */
   STALLED;
 
   /** An operation that takes this long marks the disk as slow. */

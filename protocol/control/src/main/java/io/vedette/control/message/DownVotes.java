@@ -49,7 +49,7 @@ public record DownVotes(
    * @param readyLevel the highest feature level that all processes support, as far as the sender
    *     knows
    * @param proxyVote the client address of the proxy that the sender wants to advertise; empty if
-   *     it abstains, as release 0.7 always does
+   *     it abstains
    */
   public record Standing(
       long databaseId,

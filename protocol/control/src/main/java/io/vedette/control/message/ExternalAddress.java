@@ -32,8 +32,7 @@ public record ExternalAddress(String host, int port, int replicaPort) {
     out.writeLong(replicaPort);
   }
 
-  /** Reads the last field of a message, which release 0.8 does not send. */
-  static ExternalAddress readIfPresent(WireReader in) {
-    return in.hasMore() ? new ExternalAddress(in.readString(), in.readInt(), in.readInt()) : NONE;
+  static ExternalAddress read(WireReader in) {
+    return new ExternalAddress(in.readString(), in.readInt(), in.readInt());
   }
 }

@@ -10,8 +10,7 @@ import java.util.List;
  * @param minCopies the smallest allowed number of voters; 0 if no voter may be excluded
  * @param lagging the nodes whose replicas owe an acknowledgment and have stopped making progress
  * @param caughtUp the nodes whose replicas are connected and acknowledge in time
- * @param isWriteWaiting whether a write waits for the voters, or was just refused for lack of them.
- *     It is true if a process of release 0.6 omits it
+ * @param isWriteWaiting whether a write waits for the voters, or was just refused for lack of them
  * @param creatingAof the nodes whose replicas hold up a write, because they do not count until
  *     their AOF is complete. The last two fields end the encoding of a {@link HealthReport}
  */
@@ -43,7 +42,7 @@ public record InSyncReport(
         minCopies,
         lagging,
         caughtUp,
-        !in.hasMore() || in.readBoolean(),
+        in.readBoolean(),
         in.hasMore() ? in.readList(WireReader::readString) : List.of());
   }
 

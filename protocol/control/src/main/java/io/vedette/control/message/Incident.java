@@ -4,8 +4,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A stall or a flush that a node reports for the sentinels' history. It travels as a control query,
- * which a sentinel of release 0.9 answers with an error. It holds no key or value.
+ * A stall or a flush that a node reports for the sentinels' history. It travels as a control query.
+ * It holds no key or value.
  *
  * @param atMs the Unix time on the node's clock at which the command started
  */

@@ -66,13 +66,12 @@ final class MemberMessages {
           announce.withStored(new TopologyStamp(in.readFixedLong(), TopologyCodec.readVersion(in)));
     }
     announce = announce.withNotices(Notices.read(in));
-    // Release 0.7 has no replica port, and release 0.8 no service report.
-    if (announce.role() == Role.PROXY && in.hasMore()) {
-      announce = announce.withReplicaPort(in.readInt());
-      if (in.hasMore()) {
-        announce = announce.withNotices(announce.notices().withService(ServiceReport.read(in)));
-      }
-      announce = announce.withExternal(ExternalAddress.readIfPresent(in));
+    if (announce.role() == Role.PROXY) {
+      announce =
+          announce
+              .withReplicaPort(in.readInt())
+              .withNotices(announce.notices().withService(ServiceReport.read(in)))
+              .withExternal(ExternalAddress.read(in));
     }
     return announce;
   }
@@ -211,10 +210,10 @@ final class MemberMessages {
         in.readLong(),
         in.readBoolean(),
         in.readBoolean(),
-        in.hasMore() && in.readBoolean()
+        in.readBoolean()
             ? Optional.of(new Fence.Source(in.readString(), in.readFixedLong()))
             : Optional.empty(),
-        in.hasMore() && in.readBoolean());
+        in.readBoolean());
   }
 
   static void write(WireWriter out, FenceAck m) {

@@ -70,7 +70,7 @@ public final class MessageCodec {
         TopologyCodec.write(start(out, PROPOSE, m), m.topology());
         out.writeList(m.released(), WireWriter::writeString);
         TopologyCodec.writeAdditions(out, m.topology());
-        ProposedChanges.write(out, m.changes());
+        m.changes().write(out);
       }
       case Accepted m -> {
         TopologyCodec.write(start(out, ACCEPTED, m), m.version());
@@ -106,7 +106,7 @@ public final class MessageCodec {
     return switch (message) {
       case Propose m -> m.topology().featureLevel();
       case TopologyUpdate m -> m.topology().featureLevel();
-      default -> FeatureLevel.RELEASE_0_6;
+      default -> FeatureLevel.FIRST;
     };
   }
 
@@ -212,7 +212,7 @@ public final class MessageCodec {
     m.external().write(out);
   }
 
-  /** Writes a flag that is always set, and that a process at feature level 1 checks. */
+  /** Writes a flag that is always set. It only keeps the positions of the later fields. */
   static void writeCapability(WireWriter out) {
     out.writeBoolean(true);
   }
@@ -260,8 +260,8 @@ public final class MessageCodec {
             in.readList(TopologyCodec::readEndpoint),
             TopologyCodec.readVersion(in),
             ProcessRelease.read(in),
-            in.hasMore() ? new FeatureLevel(in.readInt()) : FeatureLevel.RELEASE_0_6,
-            in.hasMore() ? readOptional(in) : Optional.empty());
+            new FeatureLevel(in.readInt()),
+            readOptional(in));
     return new DownVotes(
         from,
         database,
@@ -277,7 +277,7 @@ public final class MessageCodec {
         down,
         zone,
         standing,
-        ExternalAddress.readIfPresent(in));
+        ExternalAddress.read(in));
   }
 
   static void writeOptional(WireWriter out, Optional<Endpoint> endpoint) {
@@ -295,7 +295,7 @@ public final class MessageCodec {
    */
   public static void readRequiredLevel(WireReader in, String what) {
     int level = in.readByte();
-    if (level < FeatureLevel.RELEASE_0_6.number() || level > FeatureLevel.SUPPORTED.number()) {
+    if (level < FeatureLevel.FIRST.number() || level > FeatureLevel.SUPPORTED.number()) {
       throw new MalformedMessageException(
           "the "
               + what

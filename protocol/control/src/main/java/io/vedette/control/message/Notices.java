@@ -79,7 +79,7 @@ public record Notices(
         in.readBoolean() ? OptionalLong.of(in.readFixedLong()) : OptionalLong.empty(),
         in.readList(WireReader::readString),
         ProcessRelease.read(in),
-        in.hasMore() && in.readBoolean(),
+        in.readBoolean(),
         ServiceReport.NONE);
   }
 }

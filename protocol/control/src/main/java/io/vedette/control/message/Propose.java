@@ -3,7 +3,6 @@ package io.vedette.control.message;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Asks a sentinel to accept a new topology. The leader sends it to every other sentinel; the epoch
@@ -11,10 +10,9 @@ import java.util.Optional;
  *
  * @param released the shards whose former master has acknowledged a fence in this epoch, so that a
  *     lease promised to that master does not block the proposal
- * @param changes empty if the leader runs release 0.7
  */
 public record Propose(
-    Endpoint from, Topology topology, List<String> released, Optional<ProposedChanges> changes)
+    Endpoint from, Topology topology, List<String> released, ProposedChanges changes)
     implements ToSentinel {
   public Propose {
     released = List.copyOf(released);
@@ -22,6 +20,6 @@ public record Propose(
 
   /** Creates a proposal that does not describe its changes. */
   public Propose(Endpoint from, Topology topology, List<String> released) {
-    this(from, topology, released, Optional.empty());
+    this(from, topology, released, new ProposedChanges(List.of(), List.of()));
   }
 }

@@ -1,7 +1,6 @@
 package io.vedette.control.message;
 
 import java.util.List;
-import java.util.Optional;
 
 /**
  * What a proposal changes, and why. No decision depends on it.
@@ -15,18 +14,14 @@ public record ProposedChanges(List<ClusterChange> completed, List<ClusterChange>
     begun = List.copyOf(begun);
   }
 
-  static void write(WireWriter out, Optional<ProposedChanges> changes) {
-    out.writeBoolean(changes.isPresent());
-    if (changes.isPresent()) {
-      out.writeList(changes.get().completed, ClusterChange::write);
-      out.writeList(changes.get().begun, ClusterChange::write);
-    }
+  void write(WireWriter out) {
+    MessageCodec.writeCapability(out);
+    out.writeList(completed, ClusterChange::write);
+    out.writeList(begun, ClusterChange::write);
   }
 
-  static Optional<ProposedChanges> read(WireReader in) {
-    return in.hasMore() && in.readBoolean()
-        ? Optional.of(
-            new ProposedChanges(in.readList(ClusterChange::read), in.readList(ClusterChange::read)))
-        : Optional.empty();
+  static ProposedChanges read(WireReader in) {
+    MessageCodec.skipCapability(in);
+    return new ProposedChanges(in.readList(ClusterChange::read), in.readList(ClusterChange::read));
   }
 }

@@ -14,8 +14,7 @@ import java.util.regex.Pattern;
  * wins, and ties are broken by comparing the values, so all processes converge regardless of
  * message order (a state-based CRDT). Not thread-safe.
  *
- * <p>A removed entry stays as a tombstone, which is marked only by its version. Release 0.7 knows
- * no tombstones. It stores and forwards one as an ordinary entry, and applies its text.
+ * <p>A removed entry stays as a tombstone, which is marked only by its version.
  */
 public final class LwwMap {
   private static final int FIELDS = 3;

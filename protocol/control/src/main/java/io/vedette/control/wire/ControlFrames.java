@@ -87,6 +87,7 @@ final class ControlFrames {
             in.readByte(),
             new Endpoint(in.readString(), in.readInt()),
             in.readFixedLong(),
+            // Accept an old peer here, so that the error for its first heartbeat names the cause.
             in.hasMore() ? in.readFixedLong() : Topology.NO_ID);
       } catch (IllegalArgumentException e) {
         throw new MalformedMessageException(e.getMessage());

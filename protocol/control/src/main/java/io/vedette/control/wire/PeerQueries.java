@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,7 +49,7 @@ public final class PeerQueries {
   private final List<Endpoint> polled = new ArrayList<>();
 
   private long lastId;
-  private BiConsumer<Endpoint, Optional<String>> pollListener = (_, _) -> {};
+  private BiConsumer<Endpoint, String> pollListener = (_, _) -> {};
 
   /**
    * @param thread runs tasks on the transport's thread
@@ -134,9 +133,9 @@ public final class PeerQueries {
    * not count toward {@link #MAX_OPEN}. A process polls for one subject only. Must be called on the
    * event loop.
    *
-   * @param listener receives each reply on the event loop; empty if the peer replied with an error
+   * @param listener receives each reply that is not an error, on the event loop
    */
-  void poll(Endpoint peer, String subject, BiConsumer<Endpoint, Optional<String>> listener) {
+  void poll(Endpoint peer, String subject, BiConsumer<Endpoint, String> listener) {
     pollListener = listener;
     if (!polled.contains(peer)) {
       polled.add(peer);
@@ -154,8 +153,9 @@ public final class PeerQueries {
     boolean isAnswer = in.readBoolean();
     String text = in.readString();
     if (id < 0 && id >= -polled.size()) {
-      pollListener.accept(
-          polled.get((int) (-1 - id)), isAnswer ? Optional.of(text) : Optional.empty());
+      if (isAnswer) {
+        pollListener.accept(polled.get((int) (-1 - id)), text);
+      }
       return;
     }
     CompletableFuture<String> asked = open.remove(id);

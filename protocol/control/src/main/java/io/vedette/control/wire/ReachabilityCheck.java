@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -59,18 +58,10 @@ final class ReachabilityCheck {
     return running.stream().map(Endpoint::toString).collect(Collectors.joining("\n"));
   }
 
-  /**
-   * Records a reply.
-   *
-   * @param reply empty if the peer runs an earlier release; all sentinels then count as running
-   */
-  void onReply(Endpoint peer, Optional<String> reply, long nowMs) {
+  void onReply(Endpoint peer, String reply, long nowMs) {
     replied.add(peer);
-    List<Endpoint> sentinels = voters.get();
-    if (sentinels.contains(peer)) {
-      List<Endpoint> running =
-          reply.map(text -> text.lines().map(Endpoint::parse).toList()).orElse(sentinels);
-      reports.put(peer, new Report(running, nowMs));
+    if (voters.get().contains(peer)) {
+      reports.put(peer, new Report(reply.lines().map(Endpoint::parse).toList(), nowMs));
     }
   }
 

@@ -3,7 +3,6 @@ package io.vedette.control.wire;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.MonotonicClock;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -47,7 +46,7 @@ final class ReachabilityPoller {
     }
   }
 
-  private void onReply(Endpoint peer, Optional<String> reply) {
+  private void onReply(Endpoint peer, String reply) {
     check.onReply(peer, reply, MonotonicClock.nowMs());
   }
 

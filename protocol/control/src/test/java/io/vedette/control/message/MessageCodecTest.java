@@ -65,14 +65,7 @@ class MessageCodecTest {
   void everyTruncatedMessageIsRejected() {
     for (ControlMessage message : new Samples(3).all()) {
       byte[] bytes = MessageCodec.encode(message);
-      // Zones are optional, because the journals of release 0.3 hold topologies without them.
-      WireWriter zones = new WireWriter();
-      switch (message) {
-        case Propose m -> TopologyCodec.writeZones(zones, m.topology());
-        case TopologyUpdate m -> TopologyCodec.writeZones(zones, m.topology());
-        default -> {}
-      }
-      int required = bytes.length - appendedBytes(message) - zones.toByteArray().length;
+      int required = bytes.length - optionalBytes(message);
       for (int length = 0; length < required; length++) {
         byte[] cut = Arrays.copyOf(bytes, length);
         assertThatThrownBy(() -> MessageCodec.decode(cut))
@@ -81,61 +74,16 @@ class MessageCodecTest {
     }
   }
 
-  /**
-   * Returns the size of the trailing fields that release 0.6 does not send, or that old files lack.
-   */
-  private static int appendedBytes(ControlMessage message) {
+  /** Returns the size of the trailing fields that a stored topology or a report may lack. */
+  private static int optionalBytes(ControlMessage message) {
     WireWriter out = new WireWriter();
     switch (message) {
-      case Announce m -> {
-        out.writeLong(m.notices().release().featureLevel().number());
-        out.writeBoolean(m.notices().isTakingOver());
-      }
-      case HealthReport m -> m.condition().inSync().writeTrailingFields(out);
-      case Fence m -> {
-        out.writeBoolean(m.source().isPresent());
-        m.source()
-            .ifPresent(
-                source -> {
-                  out.writeString(source.node());
-                  out.writeFixedLong(source.incarnation());
-                });
-      }
-      case DownVotes m -> {
-        out.writeLong(m.standing().release().featureLevel().number());
-        out.writeLong(m.standing().readyLevel().number());
-      }
-      case Propose m -> writeAfterZones(out, m.topology());
-      case TopologyUpdate m -> writeAfterZones(out, m.topology());
-      default -> {}
-    }
-    return out.toByteArray().length + bytesAfterRelease07(message);
-  }
-
-  private static int bytesAfterRelease07(ControlMessage message) {
-    WireWriter out = new WireWriter();
-    switch (message) {
-      case Announce m when m.role() == Role.PROXY -> {
-        out.writeLong(m.replicaPort());
-        m.notices().service().write(out);
-        m.external().write(out);
-      }
-      case DownVotes m -> {
-        MessageCodec.writeOptional(out, m.standing().proxyVote());
-        m.external().write(out);
-      }
-      case Propose m -> ProposedChanges.write(out, m.changes());
-      case Fence m -> out.writeBoolean(m.mayMasterServe());
+      case HealthReport m when !m.condition().inSync().creatingAof().isEmpty() ->
+          out.writeList(m.condition().inSync().creatingAof(), WireWriter::writeString);
+      case TopologyUpdate m -> TopologyCodec.writeAdditions(out, m.topology());
       default -> {}
     }
     return out.toByteArray().length;
-  }
-
-  private static void writeAfterZones(WireWriter out, Topology topology) {
-    TopologyCodec.writeVoters(out, topology);
-    TopologyCodec.writeSentinels(out, topology);
-    TopologyCodec.writeHandovers(out, topology);
-    TopologyCodec.writeSite(out, topology);
   }
 
   @Test
@@ -181,60 +129,12 @@ class MessageCodecTest {
   }
 
   @Test
-  void aHeartbeatWithoutALevelIsOfRelease06AndAShorterOneIsTooOld() {
+  void aHeartbeatThatLacksItsLastFieldIsOfAReleaseThatIsTooOld() {
     for (ControlMessage message : new Samples(3).all()) {
       if (message instanceof Announce || message instanceof DownVotes) {
         byte[] bytes = MessageCodec.encode(message);
-        byte[] previous = Arrays.copyOf(bytes, bytes.length - appendedBytes(message));
-        ControlMessage read = MessageCodec.decode(previous);
-        assertThat(
-                read instanceof Announce m
-                    ? m.notices().release()
-                    : ((DownVotes) read).standing().release())
-            .isEqualTo(ProcessRelease.RELEASE_0_6);
-        WireWriter version = new WireWriter();
-        version.writeString(
-            (message instanceof Announce m
-                    ? m.notices().release()
-                    : ((DownVotes) message).standing().release())
-                .version());
-        byte[] older = Arrays.copyOf(previous, previous.length - version.toByteArray().length);
+        byte[] older = Arrays.copyOf(bytes, bytes.length - 1);
         assertThatThrownBy(() -> MessageCodec.decode(older)).hasMessageContaining("too old");
-      }
-    }
-  }
-
-  @Test
-  void release07ReportsNoReplicaPortAndNoProxyVote() {
-    for (ControlMessage message : new Samples(3).all()) {
-      byte[] bytes = MessageCodec.encode(message);
-      ControlMessage read =
-          MessageCodec.decode(Arrays.copyOf(bytes, bytes.length - bytesAfterRelease07(message)));
-      if (message instanceof Announce sent) {
-        assertThat(read)
-            .isEqualTo(
-                sent.withReplicaPort(0)
-                    .withExternal(ExternalAddress.NONE)
-                    .withNotices(sent.notices().withService(ServiceReport.NONE)));
-      } else if (read instanceof DownVotes votes) {
-        assertThat(votes.standing().proxyVote()).isEmpty();
-      }
-    }
-  }
-
-  @Test
-  void release08ReportsNoExternalAddress() {
-    for (ControlMessage message : new Samples(3).all()) {
-      if (message instanceof DownVotes sent) {
-        WireWriter external = new WireWriter();
-        sent.external().write(external);
-        byte[] bytes = MessageCodec.encode(sent);
-        DownVotes read =
-            (DownVotes)
-                MessageCodec.decode(
-                    Arrays.copyOf(bytes, bytes.length - external.toByteArray().length));
-        assertThat(read.standing()).isEqualTo(sent.standing());
-        assertThat(read.announcedApi()).isEqualTo(sent.api());
       }
     }
   }
@@ -244,10 +144,10 @@ class MessageCodecTest {
     Endpoint from = new Endpoint("s", 1);
     Topology raised =
         Topology.none()
-            .withSentinels(SentinelGroup.NONE.withFeatureLevel(FeatureLevel.RELEASE_0_7));
+            .withSentinels(SentinelGroup.NONE.withFeatureLevel(FeatureLevel.RELEASE_0_10));
     assertThat(new Samples(3).all()).allMatch(message -> MessageCodec.encode(message)[0] == 1);
     assertThat(List.of(new TopologyUpdate(from, raised), new Propose(from, raised, List.of())))
-        .allMatch(message -> MessageCodec.encode(message)[0] == 2)
+        .allMatch(message -> MessageCodec.encode(message)[0] == 5)
         .allMatch(message -> MessageCodec.decode(MessageCodec.encode(message)).equals(message));
   }
 

@@ -127,7 +127,7 @@ final class Samples {
             random.nextBoolean(),
             number(),
             List.of(new FsyncedPosition(text(), text(), number(), number()))),
-        new Propose(from, withVoters(topology()), List.of(text()), Optional.of(changes())),
+        new Propose(from, withVoters(topology()), List.of(text()), changes()),
         new Accepted(from, version(), random.nextBoolean(), number()),
         new TopologyUpdate(from, withVoters(topology())),
         new CancelMigrations(from, List.of(new TopologyVersion(number(), number()))),

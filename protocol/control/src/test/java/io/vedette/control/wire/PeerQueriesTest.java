@@ -8,7 +8,6 @@ import io.vedette.protocol.topology.Endpoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinTask;
 import java.util.stream.IntStream;
@@ -76,14 +75,15 @@ class PeerQueriesTest {
   void aPollReplyIsCreditedToTheAddressThatWasPolled() {
     Endpoint alias = new Endpoint("sentinel.example", 7000);
     List<Endpoint> replied = new ArrayList<>();
+    asked.answer("peers", _ -> CompletableFuture.completedFuture("none"));
     asking.poll(alias, "peers", (peer, _) -> replied.add(peer));
     asking.poll(THERE, "peers", (peer, _) -> replied.add(peer));
     assertThat(replied).containsExactly(alias, THERE);
   }
 
   @Test
-  void aPollReportsErrorRepliesAndIsNotLimited() {
-    List<Optional<String>> replies = new ArrayList<>();
+  void aPollIgnoresErrorRepliesAndIsNotLimited() {
+    List<String> replies = new ArrayList<>();
     isCut = true;
     for (int i = 0; i <= PeerQueries.MAX_OPEN; i++) {
       asking.poll(THERE, "peers", (_, reply) -> replies.add(reply));
@@ -92,7 +92,7 @@ class PeerQueriesTest {
     asking.poll(THERE, "peers", (_, reply) -> replies.add(reply));
     asked.answer("peers", _ -> CompletableFuture.completedFuture("none"));
     asking.poll(THERE, "peers", (_, reply) -> replies.add(reply));
-    assertThat(replies).containsExactly(Optional.empty(), Optional.of("none"));
+    assertThat(replies).containsExactly("none");
     assertThat(asking.ask(THERE, "peers", "").join()).isEqualTo("none");
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.topology.Endpoint;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReachabilityCheckTest {
@@ -18,8 +17,8 @@ class ReachabilityCheckTest {
   private final ReachabilityCheck sentinel = new ReachabilityCheck(S2, () -> SENTINELS, 0);
   private final ReachabilityCheck node = new ReachabilityCheck(NODE, () -> SENTINELS, 0);
 
-  private static Optional<String> running(Endpoint... peers) {
-    return Optional.of(ReachabilityCheck.encodeReply(List.of(peers)));
+  private static String running(Endpoint... peers) {
+    return ReachabilityCheck.encodeReply(List.of(peers));
   }
 
   @Test
@@ -70,14 +69,6 @@ class ReachabilityCheckTest {
   void expiredReportsDoNotMakeTheCheckPass() {
     sentinel.onReply(S0, running(NODE), 0);
     assertThat(sentinel.problems(ReachabilityCheck.REPORT_VALID_MS)).isNotEmpty();
-  }
-
-  @Test
-  void aReplyFromAnOlderReleaseConfirmsOnlyItsSender() {
-    sentinel.onReply(S0, Optional.empty(), 0);
-    assertThat(sentinel.unconfirmedPeers(0)).containsExactly(S1);
-    sentinel.onReply(S1, Optional.empty(), 0);
-    assertThat(sentinel.problems(0)).isEmpty();
   }
 
   @Test

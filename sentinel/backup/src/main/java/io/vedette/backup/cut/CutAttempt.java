@@ -184,8 +184,7 @@ public final class CutAttempt {
                     slotsOf(report),
                     report.get("hides-other-slots").text().equals("1"),
                     report.get("importing").text().equals("1"),
-                    // Masters of earlier releases do not report this field.
-                    report.containsKey("restoring") && report.get("restoring").text().equals("1"),
+                    report.get("restoring").text().equals("1"),
                     report.get("replication-id").text(),
                     Long.parseLong(report.get("offset").text()),
                     placementOf(report))));

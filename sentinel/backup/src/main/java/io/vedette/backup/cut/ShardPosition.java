@@ -29,7 +29,7 @@ public record ShardPosition(
     KeyPlacement placement) {
   /**
    * Returns whether a master's reply to {@code VEDETTE CUT STATE} shows that a failover keeps this
-   * position. A master of an earlier release does not report that, and is believed.
+   * position.
    *
    * @throws IOException if that master can no longer confirm it
    */
@@ -38,7 +38,6 @@ public record ShardPosition(
     if (report.isEmpty() || !report.get("replication-id").is(replicationId)) {
       throw new IOException(shard + " lost its master before a cut was confirmed");
     }
-    Reply confirmed = report.get("confirmed-offset");
-    return confirmed == null || Long.parseLong(confirmed.text()) >= offset;
+    return Long.parseLong(report.get("confirmed-offset").text()) >= offset;
   }
 }

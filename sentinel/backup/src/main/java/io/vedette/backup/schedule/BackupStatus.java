@@ -55,7 +55,7 @@ public record BackupStatus(
     return new BackupStatus(destination, "", 0, -1, false, -1, 0, "", error);
   }
 
-  /** Reads {@code name:value} lines. Missing fields, as from an earlier release, mean off. */
+  /** Reads {@code name:value} lines. Text without the fields, such as an error, means off. */
   public static BackupStatus parse(String info) {
     Map<String, String> fields = new HashMap<>();
     OFF.fields().forEach((name, value) -> fields.put(name, value.toString()));

@@ -10,7 +10,6 @@ import io.vedette.backup.archive.catalog.ReplayStep;
 import io.vedette.backup.archive.catalog.StreamPosition;
 import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.protocol.slot.KeyPlacement;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
@@ -124,7 +123,6 @@ final class ArchiveFollower {
     Map<String, SiteMasters.Data> before = masters.read();
     verify(before);
     ArchiveTail.Plan plan = plan(before, primary, untilMs);
-    requireSupport(topology, plan.cut());
     if (untilMs == SiteRequest.LATEST) {
       restorableMs = plan.cut().untilMs();
     } else if (limitMs == SiteRequest.LATEST
@@ -171,19 +169,6 @@ final class ArchiveFollower {
                 new IOException(
                     "the destination has no restorable cut for this standby yet; check that the"
                         + " primary has backup-archive on and the same backup-destination"));
-  }
-
-  /**
-   * Throws if the standby cannot take the placement rules of a cut. It then stays at its own cut.
-   */
-  private static void requireSupport(Topology topology, ArchivedCut cut) throws IOException {
-    if (cut.placement().hasRules()
-        && !topology.featureLevel().isAtLeast(FeatureLevel.RELEASE_0_8)) {
-      throw new IOException(
-          "the primary has placement rules, which need feature level "
-              + FeatureLevel.RELEASE_0_8
-              + ": upgrade all processes of this standby, and run 'vedette upgrade finish'");
-    }
   }
 
   /**

@@ -25,12 +25,6 @@ final class PrimarySite {
   /** A standby that is silent for this long was probably removed. */
   private static final long MAX_REPORT_AGE_MS = 86_400_000;
 
-  /**
-   * This many renewals after a cut prove that the standby has applied it. The first two listings
-   * can show renewals from before the cut, and the third one from a round that began before it.
-   */
-  private static final int PROVING_RENEWALS = 4;
-
   /** A running standby reports six times in this period. */
   static final long MAX_SILENCE_MS = 60_000;
 
@@ -48,7 +42,6 @@ final class PrimarySite {
   private List<Long> roleEpochs = List.of();
 
   private long roleSinceMs;
-  private int renewalsSinceCut;
   private long claimedTerm = -1;
 
   /** Since when the topology records a standby. */
@@ -185,10 +178,7 @@ final class PrimarySite {
         .map(
             it ->
                 new SiteHealth.Standby(
-                    Long.toHexString(it.siteId()),
-                    it.lagMs(),
-                    Math.max(0, nowMs - it.timeMs()),
-                    listing.has(SiteRecord.Kind.RULES, it.siteId())))
+                    Long.toHexString(it.siteId()), it.lagMs(), Math.max(0, nowMs - it.timeMs())))
         .toList();
   }
 
@@ -225,13 +215,8 @@ final class PrimarySite {
     if (!requests.isWaiting(site.peerId())) {
       cluster.request(SiteChange.of(topology, site.in(SiteRole.PRIMARY)));
     } else if (checkCutInRole(topology) && requests.acknowledged().contains(site.peerId())) {
-      // A successor that stalls at the placement rules would leave no primary.
-      boolean mayStall =
-          topology.placement().hasRules() && !listing.has(SiteRecord.Kind.RULES, site.peerId());
-      if (!mayStall || ++renewalsSinceCut >= PROVING_RENEWALS) {
-        cluster.request(
-            SiteChange.of(topology, site.switchingOver(SiteRole.HANDING_OVER, site.peerId())));
-      }
+      cluster.request(
+          SiteChange.of(topology, site.switchingOver(SiteRole.HANDING_OVER, site.peerId())));
     }
   }
 
@@ -241,7 +226,6 @@ final class PrimarySite {
       new SiteMasters(cluster, topology).read();
       roleEpochs = topology.epochs();
       roleSinceMs = cluster.nowMs();
-      renewalsSinceCut = 0;
     }
     return cluster.archivedUntilMs() > roleSinceMs;
   }

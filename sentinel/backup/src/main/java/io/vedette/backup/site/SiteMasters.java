@@ -27,7 +27,7 @@ record SiteMasters(SiteCluster cluster, Topology topology) {
    *
    * @param path its histories with their end offsets, the current one last
    * @param isDurable whether a majority of its shard's voters has all of it
-   * @param memoryPercent its size relative to the memory limit; 0 from release 0.6
+   * @param memoryPercent its size relative to the memory limit
    */
   record Data(List<StreamPosition> path, boolean isDurable, long memoryPercent) {}
 
@@ -55,7 +55,7 @@ record SiteMasters(SiteCluster cluster, Topology topology) {
                 new Data(
                     parsePath(state.getFirst().text()),
                     isOne(state.get(1)),
-                    state.size() > 2 ? Long.parseLong(state.get(2).text()) : 0)));
+                    Long.parseLong(state.get(2).text()))));
     return all;
   }
 

@@ -4,7 +4,6 @@ import io.vedette.backup.SiteRecord;
 import io.vedette.backup.SiteRecords;
 import io.vedette.backup.archive.ArchiveTail;
 import io.vedette.backup.archive.catalog.ArchivedCut;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.protocol.topology.SiteHealth;
 import io.vedette.protocol.topology.SiteRequest;
@@ -230,9 +229,7 @@ final class StandbySite {
     }
     cluster.keepDestination();
     destination.mark(SiteRecord.Kind.STANDBY, topology.databaseId(), records);
-    if (topology.featureLevel().isAtLeast(FeatureLevel.RELEASE_0_8)) {
-      destination.mark(SiteRecord.Kind.RULES, topology.databaseId(), records);
-    }
+    destination.mark(SiteRecord.Kind.RULES, topology.databaseId(), records);
     failingSinceMs = NEVER;
     // Once this site is named, the primary has stepped down, and a refusal would leave none.
     Optional<String> refusal = request.filter(_ -> !isNamed).flatMap(it -> refusal(topology, it));

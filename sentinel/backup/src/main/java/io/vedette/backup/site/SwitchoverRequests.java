@@ -17,9 +17,6 @@ final class SwitchoverRequests {
   /** A draining primary resumes after this time without a renewal. A later one starts again. */
   private static final long MAX_SILENCE_MS = 10_000;
 
-  /** Release 0.6 renews a request only after half of this time. */
-  private static final long MAX_LEGACY_AGE_MS = 60_000;
-
   /** For each standby, a time after which it has renewed its request. */
   private final Map<Long, Long> renewedAfterMs = new TreeMap<>();
 
@@ -35,7 +32,7 @@ final class SwitchoverRequests {
             .toList();
     justRenewed.clear();
     for (SiteRecord request : requests) {
-      if (!listed.contains(request) || isValidLegacyRequest(request, records, nowMs)) {
+      if (!listed.contains(request)) {
         justRenewed.add(request.siteId());
         renewedAfterMs.put(request.siteId(), listedMs);
       }
@@ -44,13 +41,6 @@ final class SwitchoverRequests {
     renewedAfterMs.values().removeIf(timeMs -> timeMs < nowMs - MAX_SILENCE_MS);
     listed = requests;
     listedMs = nowMs;
-  }
-
-  /** A standby that wrote no report around the time of its request runs release 0.6. */
-  private static boolean isValidLegacyRequest(SiteRecord request, SiteRecords records, long nowMs) {
-    return Math.abs(nowMs - request.timeMs()) < MAX_LEGACY_AGE_MS
-        && records.reportsOf(request.siteId()).stream()
-            .allMatch(report -> report.timeMs() < request.timeMs() - MAX_LEGACY_AGE_MS);
   }
 
   /** Whether a standby has renewed its request recently enough to wait for it. */

@@ -84,7 +84,9 @@ class ArchiverTest {
     if (command.contains("CUT")) {
       return String.join(
           "\r\n",
-          "*16",
+          "*20",
+          "+restoring\r\n+0",
+          "+confirmed-offset\r\n+5",
           "+slots\r\n+0-99",
           "+replication-id\r\n+" + NEW_ID,
           "+offset\r\n+5",
@@ -177,7 +179,7 @@ class ArchiverTest {
     String state =
         replyAsNewMaster(List.of("CUT"))
             .replace("0-99", "0-16383")
-            .replaceFirst("16", "18\r\n+confirmed-offset\r\n+CONFIRMED");
+            .replace("confirmed-offset\r\n+5", "confirmed-offset\r\n+CONFIRMED");
     AtomicInteger polls = new AtomicInteger();
     Function<List<String>, String> confirmsLate =
         command ->
@@ -201,7 +203,7 @@ class ArchiverTest {
     String state =
         replyAsNewMaster(List.of("CUT"))
             .replace("0-99", "0-16383")
-            .replaceFirst("16", "18\r\n+restoring\r\n+1");
+            .replace("restoring\r\n+0", "restoring\r\n+1");
     Function<List<String>, String> slow =
         command -> {
           LockSupport.parkNanos(command.contains("PAUSE") ? 35_000_000 : 0);

@@ -21,7 +21,7 @@ class CutAttemptTest {
     List<Reply> fields = new ArrayList<>();
     Stream.of("slots", slots, "replication-id", "id", "offset", "7", "importing", "0")
         .forEach(text -> fields.add(new Reply.Text(text)));
-    Stream.of("hides-other-slots", "0", "snapshot-in-progress", "0")
+    Stream.of("hides-other-slots", "0", "restoring", "0", "snapshot-in-progress", "0")
         .forEach(text -> fields.add(new Reply.Text(text)));
     fields.addAll(List.of(new Reply.Text("locks"), ids(locks)));
     fields.addAll(List.of(new Reply.Text("commits"), ids(commits)));

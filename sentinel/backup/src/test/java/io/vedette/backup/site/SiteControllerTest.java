@@ -11,11 +11,9 @@ import io.vedette.backup.archive.ArchivePace;
 import io.vedette.backup.archive.MapStorage;
 import io.vedette.backup.cut.ArchivedConfiguration;
 import io.vedette.client.Reply;
-import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteChange;
@@ -29,13 +27,11 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes of role that cannot finish normally. {@code StandbySimTest} covers those that can. */
@@ -311,13 +307,6 @@ class SiteControllerTest {
   }
 
   @Test
-  void aStandbyOfThePreviousReleaseNeedNotRenewItsRequest() throws IOException {
-    becomePrimary();
-    receiveRequest();
-    assertThat(runSeconds(5)).isEqualTo(SiteRole.HANDING_OVER);
-  }
-
-  @Test
   void aHandoverWaitsForACutWithTheLastUsersAndSettings() throws IOException {
     archive(10);
     becomePrimary();
@@ -334,7 +323,7 @@ class SiteControllerTest {
     receiveReport();
     runSeconds(1);
     assertThat(status().health().standbys())
-        .containsExactly(new SiteHealth.Standby("8", 1_500, 1_000, false));
+        .containsExactly(new SiteHealth.Standby("8", 1_500, 1_000));
     assertThat(SiteRecords.read(storage).has(SiteRecord.Kind.SEEN, 8))
         .as("before the topology has it")
         .isFalse();
@@ -385,9 +374,6 @@ class SiteControllerTest {
     cluster.isMasterDown = false;
     runSeconds(1);
     assertThat(status().hasReached(SiteRole.PRIMARY)).isTrue();
-    assertThat(SiteStatus.parse("site_role:primary\nsite_term:1").hasReached(SiteRole.PRIMARY))
-        .as("release 0.6")
-        .isTrue();
   }
 
   private void followUntilThePrimarySetsRules() throws IOException {
@@ -432,42 +418,21 @@ class SiteControllerTest {
     assertThat(SiteRecords.read(storage).has(SiteRecord.Kind.STANDBY, 8)).isTrue();
   }
 
-  private void finishUpgrade() {
-    cluster.topology =
-        cluster.topology.withSentinels(
-            cluster.topology.sentinels().withFeatureLevel(FeatureLevel.RELEASE_0_8));
-  }
-
   @Test
-  void aStandbyTakesRulesOnlyAfterItsUpgrade() throws IOException {
+  void aStandbyTakesTheRulesOfThePrimary() throws IOException {
     followUntilThePrimarySetsRules();
-    assertThat(runSeconds(5)).isEqualTo(SiteRole.STANDBY);
-    assertThat(status().error()).contains("placement rules", "vedette upgrade finish");
-    assertThat(status().health().restorableMs()).isEqualTo(CUT_MS);
-
-    finishUpgrade();
     assertThat(runSeconds(1)).isEqualTo(SiteRole.SYNCING);
     assertThat(runSeconds(1)).isEqualTo(SiteRole.STANDBY);
     assertThat(cluster.topology.placement().rules()).containsExactly("rq:");
-  }
-
-  @Test
-  void aStandbyThatCannotTakeTheRulesIsPromotedOnlyAtItsOwnCut() throws IOException {
-    followUntilThePrimarySetsRules();
-    run(SiteRequest.Kind.SWITCHOVER, SiteRequest.LATEST, 0);
-    assertThat(SiteRecords.read(storage).of(SiteRecord.Kind.SWITCHOVER)).isEmpty();
-    assertThat(run(SiteRequest.Kind.PROMOTE, SiteRequest.LATEST, CUT_MS + 1_000))
-        .isEqualTo(SiteRole.STANDBY);
-    assertThat(run(SiteRequest.Kind.PROMOTE, SiteRequest.LATEST, CUT_MS))
-        .isEqualTo(SiteRole.PRIMARY);
-    assertThat(cluster.topology.placement().hasRules()).isFalse();
+    assertThat(SiteRecords.read(storage).has(SiteRecord.Kind.RULES, 7))
+        .as("for a primary of release 0.10")
+        .isTrue();
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aHalfAppliedLayoutIsPromotedOnlyIfTheOperatorGivesUpItsKeys(boolean losesStorage)
       throws IOException {
-    finishUpgrade();
     ArchiveFixture.write(storage, HISTORY, KeyPlacement.parse("rq:"), CUT_MS, 10, 20);
     assertThat(runSeconds(2)).isEqualTo(SiteRole.SYNCING);
     isStorageDown = losesStorage;
@@ -480,44 +445,8 @@ class SiteControllerTest {
         .isEqualTo(SiteRole.PRIMARY);
   }
 
-  @ParameterizedTest
-  @CsvSource({"4, PRIMARY", "6, HANDING_OVER"})
-  void aPrimaryWithRulesStepsDownOnlyAfterTheStandbyHasAppliedThem(int renewals, SiteRole expected)
-      throws IOException {
-    becomePrimary();
-    cluster.topology = cluster.topology.withPlacement(KeyPlacement.parse("rq:"));
-    receiveReport();
-    receiveRequest();
-    runSeconds(1);
-    for (int i = 0; i < renewals; i++) {
-      receiveRequest();
-      runSeconds(1);
-    }
-    assertThat(runSeconds(15)).isEqualTo(expected);
-  }
-
-  @Test
-  void aPrimaryGetsRulesOnlyAfterItsStandbyIsUpgraded() throws IOException {
-    archive(10);
-    runSeconds(1);
-    assertThat(rulesRefusalOfPrimary().orElseThrow().reason()).contains("standby 7");
-    finishUpgrade();
-    runSeconds(1);
-    assertThat(rulesRefusalOfPrimary()).isEmpty();
-  }
-
-  private Optional<Refusal> rulesRefusalOfPrimary() throws IOException {
-    OneShard site = new OneShard();
-    site.topology = site.topology.withDatabaseId(9).withSite(SiteState.INITIAL);
-    new OwnerFile(storage).add(site.sentinelIds());
-    SiteController primary = new SiteController(site, storage, _ -> {});
-    primary.runRound();
-    return primary.status().health().rulesRefusal();
-  }
-
   @Test
   void aPartialPromotionKeepsTheRulesUnderWhichTheDataWasPlaced() throws IOException {
-    finishUpgrade();
     followUntilThePrimarySetsRules();
     assertThat(runSeconds(1)).isEqualTo(SiteRole.SYNCING);
     isStorageDown = true;

@@ -13,7 +13,6 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ReplyBuffer;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.memory.MemoryBudgets;
 import java.util.BitSet;
@@ -374,7 +373,6 @@ public final class ProxyTransaction {
         && channelShards.get(channelShard)
         && (queuedBytes() > MemoryBudgets.DEDICATED_BYTES
             || watched.hasManyGatedUpstreams()
-            || !topology.featureLevel().isAtLeast(FeatureLevel.RELEASE_0_9)
             || !topology.site().role().ownsStreams());
   }
 

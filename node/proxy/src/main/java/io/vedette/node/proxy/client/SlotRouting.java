@@ -6,7 +6,6 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.protocol.topology.ChannelKeys;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import java.util.Arrays;
@@ -23,12 +22,10 @@ public final class SlotRouting {
   private final Topology topology;
   private final short[] shardOfSlot;
   private final boolean hasOneShard;
-  private final FeatureLevel level;
   private final KeyPlacement placement;
 
   SlotRouting(Topology topology) {
     this.topology = topology;
-    this.level = topology.featureLevel();
     this.placement = topology.placement();
     this.hasOneShard = topology.shards().size() == 1;
     this.shardOfSlot = new short[Slots.COUNT];
@@ -71,7 +68,7 @@ public final class SlotRouting {
 
   /** Whether any shard can take this command of a transaction, and forward its message. */
   public boolean mayForward(CommandSpec spec, CommandBatch batch, int command) {
-    return ChannelKeys.usesSharedSlot(level, spec, batch, command);
+    return ChannelKeys.usesSharedSlot(spec, batch, command);
   }
 
   /** Returns the shard to which messages are forwarded. */
@@ -81,9 +78,7 @@ public final class SlotRouting {
 
   /** Returns the shard that carries a channel of PUBLISH. */
   public int shardOfChannel(byte[] bytes, int offset, int length) {
-    return hasOneShard
-        ? 0
-        : shardOfSlot[ChannelKeys.slotOf(level, placement, bytes, offset, length)];
+    return hasOneShard ? 0 : shardOfSlot[ChannelKeys.slotOf(placement, bytes, offset, length)];
   }
 
   public int shardOf(byte[] bytes, int offset, int length) {

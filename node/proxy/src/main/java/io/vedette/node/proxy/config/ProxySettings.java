@@ -139,7 +139,7 @@ public final class ProxySettings {
     publisher.accept(name, value);
   }
 
-  /** Removes a database-wide setting. Processes of release 0.7 apply the fallback value instead. */
+  /** Removes a database-wide setting. Its tombstone stores the fallback value. */
   public synchronized void removeSetting(String name, String fallback) {
     stored.remove(name);
     applyShared();

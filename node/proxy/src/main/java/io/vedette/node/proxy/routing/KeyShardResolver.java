@@ -16,7 +16,6 @@ import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.ChannelKeys;
-import io.vedette.protocol.topology.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -82,10 +81,9 @@ final class KeyShardResolver implements ShardResolver {
       if (spec.isInternal()) {
         keys.addAll(keysOf(carried(request, command)));
       } else if (spec.isPlainPublish()) {
-        FeatureLevel level = core.routing().topology().featureLevel();
         String key =
             ChannelKeys.keyOf(
-                level, request.bytes(), request.offset(command, 1), request.length(command, 1));
+                request.bytes(), request.offset(command, 1), request.length(command, 1));
         keys.add(RespArrayBuilder.bytes(key));
       } else {
         for (int key : spec.keysIn(request, command, 0)) {

@@ -2,7 +2,6 @@ package io.vedette.node.proxy.upstream;
 
 import io.vedette.node.proxy.script.ProvenFunctions;
 import io.vedette.node.proxy.upstream.codec.ReplyBytes;
-import io.vedette.node.proxy.upstream.codec.ShardError;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.confirm.UserPoliciesType;
 import io.vedette.protocol.reads.ReadSettings;
@@ -63,7 +62,6 @@ final class ConfirmPolicyExchange {
   private final ConfirmPolicy policy;
 
   private int answeredCount;
-  private boolean acceptsSlowReports;
 
   /** The latest report on this socket; null if there is none. */
   private String functionReport;
@@ -89,23 +87,6 @@ final class ConfirmPolicyExchange {
 
   /** Handles the next handshake reply and returns whether the connection is usable. */
   boolean onReply(byte[] bytes, int from, int to) {
-    if (bytes[from] != '$'
-        && answeredCount == QUERIES.indexOf(ProxyCommands.FUNCTIONS)
-        && !ShardError.of(bytes, from, to).isUnavailable()) {
-      // A master of release 0.7 does not know the subcommand, and proves no function.
-      answeredCount++;
-      setFunctionReport("");
-      return true;
-    }
-    if (answeredCount == QUERIES.indexOf(ProxyCommands.SLOW_LOG)) {
-      // A master of release 0.7 does not know the subcommand, and gets no reports.
-      answeredCount++;
-      acceptsSlowReports = bytes[from] == '$';
-      if (acceptsSlowReports) {
-        setSlowLogRules(bytes, from);
-      }
-      return !ShardError.of(bytes, from, to).isUnavailable();
-    }
     if (bytes[from] != '$') {
       answeredCount++;
       return bytes[from] != '-';
@@ -118,6 +99,7 @@ final class ConfirmPolicyExchange {
           shard.setOutputLimits(OutputLimits.parse(ReplyBytes.textOf(bytes, from)));
       case ProxyCommands.VERSION -> setVersion(bytes, from);
       case ProxyCommands.FUNCTIONS -> setFunctionReport(ReplyBytes.textOf(bytes, from));
+      case ProxyCommands.SLOW_LOG -> setSlowLogRules(bytes, from);
       default -> {}
     }
     return true;
@@ -162,10 +144,6 @@ final class ConfirmPolicyExchange {
   private void setFunctionReport(String report) {
     functions.replaceReport(functionReport, report);
     functionReport = report;
-  }
-
-  boolean acceptsSlowReports() {
-    return acceptsSlowReports;
   }
 
   private void setSlowLogRules(byte[] bytes, int from) {

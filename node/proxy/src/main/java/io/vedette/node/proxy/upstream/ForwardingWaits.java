@@ -114,7 +114,6 @@ final class ForwardingWaits {
     reply.command.queue().messageGates().followMessage(gate, carrier);
   }
 
-  /** A master of release 0.8 answers both requests with an error, and forwards without a pause. */
   void pauseUntil(MessageGate gate) {
     if (!pauses.add(gate)) {
       return;

@@ -10,7 +10,6 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.RespArrayBuilder;
-import io.vedette.protocol.topology.FeatureLevel;
 import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,12 +43,12 @@ final class LongScript {
   }
 
   /** Logs the script's client, and names it to the master, which sees only the proxy. */
-  void reportClient(ShardState shard, FeatureLevel level) {
+  void reportClient(ShardState shard) {
     if (client == null) {
       return;
     }
     LOG.warn("The master of {} is busy with a script of {}", shard.name(), client.describe());
-    if (level.isAtLeast(FeatureLevel.RELEASE_0_9) && shard.target() != null) {
+    if (shard.target() != null) {
       byte[] request =
           CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.CALLER, client.describe());
       shard.ask(shard.target().endpoint(), 2, request, _ -> {});

@@ -23,7 +23,7 @@ final class ReadBypass {
   /** Looking for reads takes time in proportion to the waiting commands. */
   private static final long CHECK_INTERVAL_MS = 2;
 
-  /** The pause after an error, such as that of a master of release 0.7. */
+  /** The pause after an error. */
   private static final long REFUSED_PAUSE_MS = 1_000;
 
   private static final byte[] PROBE = CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.NO_WAIT);

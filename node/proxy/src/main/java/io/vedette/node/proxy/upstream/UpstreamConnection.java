@@ -164,9 +164,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
 
   /** Writes the reports of slow commands ahead of a batch, and returns their number. */
   int writeSlowReports() {
-    return policyExchange.acceptsSlowReports()
-        ? shard.slowReports().drainTo(socket(), core.nowMs())
-        : 0;
+    return shard.slowReports().drainTo(socket(), core.nowMs());
   }
 
   UpstreamPipeline pipeline() {

@@ -508,7 +508,7 @@ final class UpstreamPipeline {
   void onScriptBusy(byte[] bytes, int from, int to) {
     busyScript = new LongScript(queue, bytes, from, to);
     queue.get(busyScript.position()).attempt().markBusyScript();
-    busyScript.reportClient(upstream.shard(), core.topology().featureLevel());
+    busyScript.reportClient(upstream.shard());
     rejectBehindScript(busyScript.position() + 1);
   }
 

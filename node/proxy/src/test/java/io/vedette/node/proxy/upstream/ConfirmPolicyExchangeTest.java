@@ -16,16 +16,16 @@ class ConfirmPolicyExchangeTest {
   private final CommandBatch call = CommandBatch.wrap(CommandText.of("FCALL", "f", "0"));
 
   @Test
-  void noFunctionIsProvenWhileAMasterOfAnEarlierReleaseIsConnected() {
+  void noFunctionIsProvenWhileAConnectedMasterDoesNotProveIt() {
     connect("$1\r\nf\r\n");
     FunctionProof proof = functions.proofOf(call, 0);
     assertThat(proof.isRevoked()).isFalse();
 
-    ConfirmPolicyExchange earlier = connect("-ERR unknown subcommand 'FUNCTIONS'.\r\n");
+    ConfirmPolicyExchange other = connect("$0\r\n\r\n");
     assertThat(proof.isRevoked()).isTrue();
     assertThat(functions.proofOf(call, 0)).isNull();
 
-    earlier.onDisconnected();
+    other.onDisconnected();
     assertThat(functions.proofOf(call, 0).isRevoked()).isFalse();
   }
 

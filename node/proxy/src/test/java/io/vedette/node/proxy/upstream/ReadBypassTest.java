@@ -86,7 +86,7 @@ class ReadBypassTest {
   }
 
   @Test
-  void aMasterOfAnEarlierReleaseGetsNoReadsOnTheBypass() {
+  void aMasterThatRefusesTheBypassGetsNoReadsOnIt() {
     reader.send("GET a");
     FakeLink bypass = awaitProbe();
     bypass.reply("-ERR unknown subcommand");

@@ -58,14 +58,6 @@ class SlowReportsTest {
   }
 
   @Test
-  void aMasterOfRelease07GetsNoReports() {
-    answerHandshake("-ERR unknown subcommand 'SLOWLOG'\r\n");
-    proxy.advance(20);
-    master.reply("+1");
-    assertThat(nextBatch()).isEqualTo("GET next");
-  }
-
-  @Test
   void theWaitForMemoryIsMeasured() {
     client.postponed = new ArrayList<>();
     master.reply("+" + "v".repeat(1 << 20));

@@ -20,7 +20,6 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.Refusals;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotSet;
@@ -73,7 +72,6 @@ public final class CopyRoleController {
   private AssignedRole role = AssignedRole.OUTSIDE;
   private long promisedEpoch;
   private TopologyVersion known = TopologyVersion.NONE;
-  private FeatureLevel featureLevel = FeatureLevel.RELEASE_0_6;
 
   private boolean hasStandby;
   private boolean retired;
@@ -138,10 +136,6 @@ public final class CopyRoleController {
     return shardName;
   }
 
-  public FeatureLevel featureLevel() {
-    return featureLevel;
-  }
-
   /** Returns the shard's slots; null if it is the only shard or they are not known yet. */
   public SlotSet slots() {
     return slots;
@@ -185,7 +179,6 @@ public final class CopyRoleController {
       return false;
     }
     known = topology.version();
-    featureLevel = topology.featureLevel();
     placement = topology.placement();
     hasStandby = topology.sentinels().hasStandby();
     lease.follow(topology.sentinels());
@@ -515,7 +508,6 @@ public final class CopyRoleController {
    */
   private boolean mayUseReplicaLease() {
     return !isHandingOver()
-        && featureLevel.isAtLeast(FeatureLevel.RELEASE_0_9)
         && site.role() == SiteRole.PRIMARY
         && (!hasStandby || site.hasLagLimit());
   }

@@ -5,9 +5,7 @@ import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.subsystem.aof.AofSubsystem;
 import io.vedette.node.subsystem.aof.AppendOnlyFile;
 import io.vedette.node.subsystem.replication.Replication;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Retention;
-import io.vedette.protocol.topology.Topology;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,9 +26,6 @@ public final class RestartRecords {
 
   /** Null until the previous process's records have been read. */
   private CopyRoleController control;
-
-  /** Release 0.6 would leave an outdated crash record in place after a rollback. */
-  private boolean isRollbackPossible;
 
   public RestartRecords(
       Path directory, CrashRecord crashRecord, AofSubsystem aof, Replication replication) {
@@ -62,17 +57,12 @@ public final class RestartRecords {
     update();
   }
 
-  public void onTopology(Topology topology) {
-    isRollbackPossible = !topology.featureLevel().isAtLeast(FeatureLevel.RELEASE_0_7);
-    update();
-  }
-
   /** Called whenever the copy's role, or what it may acknowledge, has changed. */
   public void update() {
     if (control != null) {
       AppendOnlyFile file = aof.appendOnly();
-      long offset = isRollbackPossible ? Long.MAX_VALUE : file.writtenOffset();
-      crashRecord.update(control.dataHolders(file.storedOffset()), file.storedId(), offset);
+      crashRecord.update(
+          control.dataHolders(file.storedOffset()), file.storedId(), file.writtenOffset());
     }
   }
 

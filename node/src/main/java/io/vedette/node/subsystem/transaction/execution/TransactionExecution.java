@@ -342,8 +342,7 @@ public final class TransactionExecution implements ScriptHost {
   private void noteKeys(TransactionCommand command) {
     hasPublished |= command.spec().isPlainPublish();
     if (command.spec().isPlainPublish()
-        && ChannelKeys.usesSharedSlot(
-            steps.topology().featureLevel(), command.spec(), command.call().toBatch(), 0)) {
+        && ChannelKeys.usesSharedSlot(command.spec(), command.call().toBatch(), 0)) {
       // The script's next call needs no coordinator for this message.
       return;
     }

@@ -65,9 +65,7 @@ public final class TransactionSteps {
         spec = commands.resolveNamed(batch, i);
       }
       check(spec, commands, batch.argumentCount(i));
-      add(
-          TransactionCommand.of(
-              selected, proxy.protocol(), false, spec, batch, i, topology.featureLevel()));
+      add(TransactionCommand.of(selected, proxy.protocol(), false, spec, batch, i));
       if (spec.name().equals("select")) {
         selected = selectedBy(batch, i, selected, databases);
       }

@@ -9,7 +9,6 @@ import io.vedette.node.subsystem.transaction.message.PeerMessage.ForwardResult;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.LeaseRevoked;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.topology.ChannelKeys;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.store.transaction.Lock;
 import io.vedette.store.transaction.LockQueue;
@@ -87,9 +86,7 @@ public final class MessageReceiver {
     CommandBatch batch = InternalCommands.parse(request.commands());
     Set<String> keys = new LinkedHashSet<>();
     for (int i = 0; i < batch.size(); i++) {
-      keys.add(
-          ChannelKeys.keyOf(
-              FeatureLevel.RELEASE_0_8, batch.bytes(), batch.offset(i, 1), batch.length(i, 1)));
+      keys.add(ChannelKeys.keyOf(batch.bytes(), batch.offset(i, 1), batch.length(i, 1)));
     }
     return new LockScope(keys, true);
   }

@@ -155,7 +155,7 @@ final class LockedKeyCheck implements TransactionHooks.Admission {
       }
       writes |= spec.mayReplicate();
       isWholeShard |= spec.isWrite() && spec.isForAllKeys();
-      keys.addAll(TransactionCommand.keysOf(spec, batch, command, state.featureLevel()));
+      keys.addAll(TransactionCommand.keysOf(spec, batch, command));
     }
   }
 }

@@ -138,9 +138,7 @@ public final class SpeculativeExecution implements TransactionHooks.Rollback {
       }
       return;
     }
-    byte[] key =
-        RespArrayBuilder.bytes(
-            TransactionCommand.keysOf(spec, words, 0, state.featureLevel()).getFirst());
+    byte[] key = RespArrayBuilder.bytes(TransactionCommand.keysOf(spec, words, 0).getFirst());
     int slot = state.placement().slotOf(key);
     if (!state.owns(slot) || locks.isLocked(key, 0, key.length, false)) {
       beforeAllKeysCommand(slot);

@@ -6,7 +6,6 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.topology.ChannelKeys;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.store.command.Execution;
 import io.vedette.store.transaction.DatabaseKey;
 import java.util.ArrayList;
@@ -31,15 +30,13 @@ public final class TransactionCommand {
       boolean isScripted,
       CommandSpec spec,
       CommandBatch batch,
-      int command,
-      FeatureLevel level) {
+      int command) {
     Call call = Call.of(database, protocol, isScripted, batch, command);
-    return new TransactionCommand(call, spec, keysOf(spec, batch, command, level));
+    return new TransactionCommand(call, spec, keysOf(spec, batch, command));
   }
 
   /** Returns the names by which a command is routed and locked. */
-  public static List<String> keysOf(
-      CommandSpec spec, CommandBatch batch, int command, FeatureLevel level) {
+  public static List<String> keysOf(CommandSpec spec, CommandBatch batch, int command) {
     int[] positions = spec.keysIn(batch, command, 0);
     List<String> keys = new ArrayList<>(positions.length);
     for (int position : positions) {
@@ -47,7 +44,7 @@ public final class TransactionCommand {
       int length = batch.length(command, position);
       keys.add(
           spec.isPlainPublish()
-              ? ChannelKeys.keyOf(level, batch.bytes(), offset, length)
+              ? ChannelKeys.keyOf(batch.bytes(), offset, length)
               : RespArrayBuilder.text(batch.bytes(), offset, length));
     }
     return keys;

@@ -95,7 +95,7 @@ public sealed interface PeerMessage {
    */
   record Commit(String id, boolean isWrite, ConfirmPolicy policy, byte[] operations)
       implements PeerMessage {
-    /** Fills a field that a peer at feature level 1 reads. */
+    /** Fills an unused field, which keeps the positions of the later ones. */
     private static final int UNUSED_PROTOCOL = 2;
   }
 

@@ -37,7 +37,7 @@ public final class PeerLinks {
   static final String MORE = "MORE";
   public static final String LAST = "LAST";
 
-  /** The reply to {@link #HELLO} ends with this version. A peer at feature level 1 checks it. */
+  /** The reply to {@link #HELLO} ends with this version. */
   public static final char VERSION = '2';
 
   /** Timeouts allow for large messages to travel and to be applied at this rate. */

@@ -192,7 +192,7 @@ class ExactlyOnceTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "PUBLISH b x",
+        "PUBLISH {b} x",
         "SPUBLISH b x",
         "MULTI,GET b,PUBLISH b x,EXEC",
         "MULTI,INCR b,INCR foo,PUBLISH b x,EXEC"

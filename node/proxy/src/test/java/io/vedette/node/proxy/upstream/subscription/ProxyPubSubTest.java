@@ -7,8 +7,6 @@ import io.vedette.node.proxy.local.ProxyHarness;
 import io.vedette.node.proxy.upstream.link.ReconnectBackoff;
 import io.vedette.node.proxy.upstream.link.ShardConnection;
 import io.vedette.protocol.resp.ProxyCommands;
-import io.vedette.protocol.topology.FeatureLevel;
-import io.vedette.protocol.topology.SentinelGroup;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -178,12 +176,12 @@ class ProxyPubSubTest {
 
   @Test
   void aMessageWaitsForAnEarlierOneOnAnotherShard() {
-    client.send("PUBLISH a 1", "PUBLISH b 2", "GET b");
+    client.send("PUBLISH a 1", "PUBLISH {b} 2", "GET b");
     proxy.accept();
     assertThat(proxy.link(home("b")).received()).isEqualTo("GET b");
     proxy.link(home("b")).reply("$-1");
     proxy.link(home("a")).reply(":0");
-    assertThat(proxy.link(home("b")).received()).isEqualTo("PUBLISH b 2");
+    assertThat(proxy.link(home("b")).received()).isEqualTo("PUBLISH {b} 2");
   }
 
   @ParameterizedTest
@@ -274,9 +272,7 @@ class ProxyPubSubTest {
 
   @Test
   void channelsWithoutAHashTagShareOneShardAndOneRoundTrip() {
-    proxy.topology(
-        ProxyHarness.topology(2, 2, 1)
-            .withSentinels(SentinelGroup.NONE.withFeatureLevel(FeatureLevel.RELEASE_0_8)));
+    proxy.topology(ProxyHarness.topology(2, 2, 1));
     client.send("PUBLISH a 1", "PUBLISH b 2", "PUBLISH {}b 3", "PUBLISH {b 4", "PUBSUB NUMSUB b");
     proxy.client().send("PUBLISH {b} 5", "SPUBLISH b 6", "PUBSUB SHARDNUMSUB b");
     proxy.accept();
@@ -495,13 +491,12 @@ class ProxyPubSubTest {
   }
 
   @Test
-  void publishesAtTheShardOfTheChannel() {
-    client.send("PUBLISH a x");
-    proxy.client().send("PUBLISH b x");
+  void publishesAtTheShardOfTheChannelsHashTag() {
+    client.send("PUBLISH {a} x");
+    proxy.client().send("PUBLISH {b} x");
     proxy.accept();
-    String first = proxy.link(0).received();
-    String second = proxy.link(1).received();
-    assertThat(first + "/" + second).isIn("PUBLISH a x/PUBLISH b x", "PUBLISH b x/PUBLISH a x");
+    assertThat(proxy.link(home("a")).received()).isEqualTo("PUBLISH {a} x");
+    assertThat(proxy.link(home("b")).received()).isEqualTo("PUBLISH {b} x");
   }
 
   @Test
@@ -526,12 +521,11 @@ class ProxyPubSubTest {
 
   @Test
   void answersPubSubForAllShards() {
-    client.send("PUBSUB CHANNELS", "PUBSUB NUMPAT", "PUBSUB NUMSUB a b");
+    client.send("PUBSUB CHANNELS", "PUBSUB NUMPAT", "PUBSUB NUMSUB {a} {b}");
     proxy.accept();
-    proxy.link(0).reply("*2|$1|a|$1|b", ":2", "*4|$1|a|:1|$1|b|:2");
-    proxy.link(1).reply("*2|$1|b|$1|c", ":3", "*4|$1|a|:3|$1|b|:4");
-    assertThat(client.replies())
-        .isIn("*3|$1|a|$1|b|$1|c|:3|*4|$1|a|:1|$1|b|:4", "*3|$1|a|$1|b|$1|c|:3|*4|$1|a|:3|$1|b|:2");
+    proxy.link(0).reply("*2|$1|a|$1|b", ":2", "*4|$3|{a}|:1|$3|{b}|:2");
+    proxy.link(1).reply("*2|$1|b|$1|c", ":3", "*4|$3|{a}|:3|$3|{b}|:4");
+    assertThat(client.replies()).isEqualTo("*3|$1|a|$1|b|$1|c|:3|*4|$3|{a}|:3|$3|{b}|:2");
   }
 
   /** Subscribes the client, with confirmations from all shards. */
