@@ -22,6 +22,7 @@ import io.vedette.control.message.Vote;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteChange;
@@ -196,11 +197,10 @@ public final class SentinelCore {
   /** Exits if an earlier release keeps running the cluster at an obsolete feature level. */
   private void checkLevel(Endpoint sender, long nowMs) {
     Topology known = knownTopology();
-    if (known.hasObsoleteLevel()) {
-      monitor
-          .releases()
-          .earlierProcessAt(sender)
-          .flatMap(name -> levelGuard.onMessage(name, known.featureLevel(), nowMs))
+    if (known.hasObsoleteLevel()
+        && monitor.releases().isOlderThan(FeatureLevel.SUPPORTED, sender)) {
+      levelGuard
+          .onMessage("the process at " + sender, known.featureLevel(), nowMs)
           .ifPresent(reason -> out.add(new Effect.Fail(reason)));
     }
   }

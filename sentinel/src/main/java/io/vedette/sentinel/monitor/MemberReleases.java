@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -132,10 +131,6 @@ public final class MemberReleases {
         || old.values().stream().anyMatch(it -> nowMs - it.heardMs < Members.FRESH_MS);
   }
 
-  /** Returns the name of the process at this control address, if it runs an earlier release. */
-  public Optional<String> earlierProcessAt(Endpoint control) {
-    return Optional.ofNullable(old.get(control)).map(Sender::name);
-  }
 
   /** Describes the running processes that are too old for the committed level. */
   public List<Problem> refusedProcesses(long nowMs) {

@@ -375,6 +375,7 @@ class UpgradeSimTest {
     for (long seed : Seeds.range(SEEDS)) {
       stopAtLevel(seed, 4);
       cluster.node("node-1").release = PREVIOUS;
+      Endpoint earlier = cluster.node("node-1").control;
       List<LedgerState> before = journals();
       cluster.startAll();
       cluster.world.runFor(10_000);
@@ -383,7 +384,9 @@ class UpgradeSimTest {
       assertThat(cluster.sentinels.values())
           .noneMatch(SimSentinel::isUp)
           .allSatisfy(
-              it -> assertThat(it.failure).contains("node-1", "level 4", "vedette upgrade finish"));
+              it ->
+                  assertThat(it.failure)
+                      .contains(earlier.toString(), "level 4", "vedette upgrade finish"));
     }
   }
 
