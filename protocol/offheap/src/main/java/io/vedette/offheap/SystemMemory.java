@@ -1,10 +1,7 @@
 package io.vedette.offheap;
 
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
+import io.vedette.runtime.libc.Libc;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 
 /**
@@ -12,7 +9,6 @@ import java.nio.ByteBuffer;
  * it can be returned. If the native calls are unavailable or not permitted, the memory comes from
  * the JVM and is never returned.
  */
-@SuppressWarnings("restricted") // Calls into the C library.
 final class SystemMemory {
   private static final int READ_AND_WRITE = 3;
 
@@ -23,65 +19,25 @@ final class SystemMemory {
   private static final int POPULATE_WRITE = 23;
   private static final long FAILED = -1;
 
-  private static final MethodHandle MAP =
-      handle(
-          "mmap",
-          FunctionDescriptor.of(
-              ValueLayout.ADDRESS,
-              ValueLayout.ADDRESS,
-              ValueLayout.JAVA_LONG,
-              ValueLayout.JAVA_INT,
-              ValueLayout.JAVA_INT,
-              ValueLayout.JAVA_INT,
-              ValueLayout.JAVA_LONG));
-  private static final MethodHandle ADVISE =
-      handle(
-          "madvise",
-          FunctionDescriptor.of(
-              ValueLayout.JAVA_INT,
-              ValueLayout.ADDRESS,
-              ValueLayout.JAVA_LONG,
-              ValueLayout.JAVA_INT));
+  private static final boolean IS_NATIVE = Libc.hasLinuxFunction("mmap");
 
   private SystemMemory() {}
 
-  private static MethodHandle handle(String name, FunctionDescriptor type) {
-    if (!System.getProperty("os.name").equals("Linux")
-        || !SystemMemory.class.getModule().isNativeAccessEnabled()) {
-      return null;
-    }
-    Linker linker = Linker.nativeLinker();
-    return linker
-        .defaultLookup()
-        .find(name)
-        .map(at -> linker.downcallHandle(at, type))
-        .orElse(null);
-  }
-
   static boolean isNative() {
-    return MAP != null && ADVISE != null;
+    return IS_NATIVE;
   }
 
   /** Maps zero-filled memory. */
+  @SuppressWarnings("restricted") // Gives the mapping its size.
   static ByteBuffer map(int bytes) {
     if (!isNative()) {
       return ByteBuffer.allocateDirect(bytes);
     }
-    try {
-      MemorySegment mapped =
-          (MemorySegment)
-              MAP.invokeExact(
-                  MemorySegment.NULL, (long) bytes, READ_AND_WRITE, ANONYMOUS_MAP_FLAGS, -1, 0L);
-      if (mapped.address() == FAILED) {
-        throw new OutOfMemoryError("cannot allocate off-heap memory for large values");
-      }
-
-      return mapped.reinterpret(bytes).asByteBuffer();
-    } catch (RuntimeException | Error e) {
-      throw e;
-    } catch (Throwable e) {
-      throw new IllegalStateException(e);
+    long address = Libc.mmap(0, bytes, READ_AND_WRITE, ANONYMOUS_MAP_FLAGS, -1, 0);
+    if (address == FAILED) {
+      throw new OutOfMemoryError("cannot allocate off-heap memory for large values");
     }
+    return MemorySegment.ofAddress(address).reinterpret(bytes).asByteBuffer();
   }
 
   /** Returns the memory to the operating system. It reads as zero when it is used again. */
@@ -98,16 +54,9 @@ final class SystemMemory {
   }
 
   private static void advise(ByteBuffer memory, int advice) {
-    if (!isNative()) {
-      return;
-    }
-    try {
+    if (isNative()) {
       MemorySegment part = MemorySegment.ofBuffer(memory);
-      int _ = (int) ADVISE.invokeExact(part, part.byteSize(), advice);
-    } catch (RuntimeException | Error e) {
-      throw e;
-    } catch (Throwable e) {
-      throw new IllegalStateException(e);
+      Libc.madvise(part, part.byteSize(), advice);
     }
   }
 }

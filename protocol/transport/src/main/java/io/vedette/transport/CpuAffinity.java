@@ -1,5 +1,7 @@
 package io.vedette.transport;
 
+import io.vedette.runtime.libc.Libc;
+import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.BitSet;
@@ -10,19 +12,27 @@ import java.util.BitSet;
  */
 public final class CpuAffinity {
   private static final int ANYWHERE = -1;
+  private static final int CALLING_THREAD = 0;
 
-  private final CpuCalls calls;
-  private final int thread;
-  private final MemorySegment all;
-  private final MemorySegment one;
+  /** The size of a {@code cpu_set_t}. */
+  private static final long SET_BYTES = CpuList.MAX / Byte.SIZE;
+
+  private final int thread = Libc.gettid();
+  private final MemorySegment all = allowedSet();
+  private final MemorySegment one = newSet();
   private int at = ANYWHERE;
 
-  private CpuAffinity(CpuCalls calls) {
-    this.calls = calls;
-    this.thread = calls.thread();
-    this.all = CpuCalls.newSet();
-    this.one = CpuCalls.newSet();
-    calls.get(all);
+  private CpuAffinity() {}
+
+  private static MemorySegment newSet() {
+    return Arena.ofAuto().allocate(SET_BYTES, Long.BYTES);
+  }
+
+  /** Returns the calling thread's affinity mask. */
+  private static MemorySegment allowedSet() {
+    MemorySegment set = newSet();
+    Libc.schedGetaffinity(CALLING_THREAD, SET_BYTES, set);
+    return set;
   }
 
   /**
@@ -30,8 +40,7 @@ public final class CpuAffinity {
    * embedding application about them.
    */
   public static CpuAffinity ofCurrentThread() {
-    CpuCalls calls = CpuCalls.class.getModule().isNativeAccessEnabled() ? CpuCalls.find() : null;
-    return calls == null ? null : new CpuAffinity(calls);
+    return Libc.hasLinuxFunction("gettid") ? new CpuAffinity() : null;
   }
 
   /** Returns why the calling thread cannot be pinned to these CPUs; null if it can. */
@@ -39,13 +48,10 @@ public final class CpuAffinity {
     if (processors.isAny()) {
       return null;
     }
-    CpuCalls calls = CpuCalls.find();
-    if (calls == null) {
+    if (Libc.gettid() < 0) {
       return "CPU affinity is not supported on this system";
     }
-    MemorySegment allowed = CpuCalls.newSet();
-    calls.get(allowed);
-    BitSet usable = BitSet.valueOf(allowed.asByteBuffer());
+    BitSet usable = BitSet.valueOf(allowedSet().asByteBuffer());
     return usable.intersects(processors.numbers())
         ? null
         : "this process is not allowed to use any of these CPUs; allowed CPUs: " + usable;
@@ -53,21 +59,21 @@ public final class CpuAffinity {
 
   /** Pins the calling thread to these CPUs. Does nothing if the kernel refuses. */
   static void pinTo(CpuList processors) {
-    if (!processors.isAny() && CpuCalls.find() instanceof CpuCalls calls) {
-      MemorySegment set = CpuCalls.newSet();
+    if (!processors.isAny()) {
+      MemorySegment set = newSet();
       byte[] bytes = processors.numbers().toByteArray();
       MemorySegment.copy(bytes, 0, set, ValueLayout.JAVA_BYTE, 0, bytes.length);
-      calls.set(calls.thread(), set);
+      Libc.schedSetaffinity(CALLING_THREAD, SET_BYTES, set);
     }
   }
 
   /** Pins the target thread to the caller's current CPU. */
   public void follow() {
-    int here = calls.processor();
+    int here = Libc.schedGetcpu();
     if (here != at && here >= 0 && here < CpuList.MAX) {
       one.fill((byte) 0);
       one.set(ValueLayout.JAVA_BYTE, here / Byte.SIZE, (byte) (1 << here % Byte.SIZE));
-      calls.set(thread, one);
+      Libc.schedSetaffinity(thread, SET_BYTES, one);
       at = here;
     }
   }
@@ -75,7 +81,7 @@ public final class CpuAffinity {
   /** Restores the target thread's original affinity. */
   public void release() {
     if (at != ANYWHERE) {
-      calls.set(thread, all);
+      Libc.schedSetaffinity(thread, SET_BYTES, all);
       at = ANYWHERE;
     }
   }

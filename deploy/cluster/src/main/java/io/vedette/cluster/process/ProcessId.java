@@ -2,6 +2,8 @@ package io.vedette.cluster.process;
 
 import io.vedette.client.Await;
 import io.vedette.cluster.ClusterException;
+import io.vedette.runtime.libc.Libc;
+import io.vedette.runtime.process.ProcessSignals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -153,11 +155,14 @@ public record ProcessId(long pid, long startTicks) {
     of(ProcessHandle.current().pid()).signal("CONT");
   }
 
-  /** Signals all live processes at once. */
+  /**
+   * Signals all live processes at once. It starts no {@code kill} program, because a drill would
+   * count that as failover time.
+   */
   public static void signal(String name, List<ProcessId> processes) {
     List<ProcessId> alive = processes.stream().filter(ProcessId::isAlive).toList();
     for (ProcessId process : alive) {
-      if (!KillCall.send(process.pid, name) && process.isAlive()) {
+      if (Libc.kill((int) process.pid, ProcessSignals.numberOf(name)) != 0 && process.isAlive()) {
         throw new ClusterException("cannot send SIG" + name + " to process " + process.pid);
       }
     }

@@ -1,9 +1,6 @@
 package io.vedette.runtime.process;
 
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
+import io.vedette.runtime.libc.Libc;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.function.Consumer;
@@ -20,6 +17,9 @@ public final class ProcessSignals {
   private static final String HANG_UP = "HUP";
   private static final String INTERRUPT = "INT";
   private static final String IGNORE = "SIG_IGN";
+
+  /** The C library's {@code SIG_DFL}. */
+  private static final long DEFAULT_HANDLER = 0;
 
   /** The conventional exit status after SIGINT, which the JVM also uses. */
   private static final int INTERRUPTED = 130;
@@ -59,7 +59,8 @@ public final class ProcessSignals {
    */
   public static void installServerHandlers() {
     if (System.getenv(NEW_SESSION_VARIABLE) != null) {
-      leaveSession();
+      // The terminal's signals do not reach a new session.
+      Libc.setsid();
     }
     try {
       Object ignore = constant(IGNORE);
@@ -132,7 +133,7 @@ public final class ProcessSignals {
   private static void handle(String name, Object handler) throws ReflectiveOperationException {
     if (set(name, handler) == constant(IGNORE) && handler != constant(IGNORE)) {
       // The JVM installs no handler for a signal that was ignored at startup.
-      restoreDefault(numberOf(name));
+      Libc.signal(numberOf(name), DEFAULT_HANDLER);
       set(name, handler);
     }
   }
@@ -142,39 +143,5 @@ public final class ProcessSignals {
     Class<?> type = Class.forName("sun.misc.Signal");
     return type.getMethod("handle", type, Class.forName("sun.misc.SignalHandler"))
         .invoke(null, signal(name), handler);
-  }
-
-  /** Starts a new session, which the terminal's signals do not reach. */
-  @SuppressWarnings("restricted") // Calls into the C library.
-  private static void leaveSession() {
-    Linker linker = Linker.nativeLinker();
-    try {
-      int _ =
-          (int)
-              linker
-                  .downcallHandle(
-                      linker.defaultLookup().findOrThrow("setsid"),
-                      FunctionDescriptor.of(ValueLayout.JAVA_INT))
-                  .invokeExact();
-    } catch (Throwable e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  @SuppressWarnings("restricted") // Calls into the C library.
-  private static void restoreDefault(int number) {
-    Linker linker = Linker.nativeLinker();
-    try {
-      MemorySegment _ =
-          (MemorySegment)
-              linker
-                  .downcallHandle(
-                      linker.defaultLookup().findOrThrow("signal"),
-                      FunctionDescriptor.of(
-                          ValueLayout.ADDRESS, ValueLayout.JAVA_INT, ValueLayout.ADDRESS))
-                  .invokeExact(number, MemorySegment.NULL);
-    } catch (Throwable e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

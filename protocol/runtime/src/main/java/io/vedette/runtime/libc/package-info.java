@@ -1,0 +1,2 @@
+/** Calls into the C library, for system calls that the JDK does not offer. */
+package io.vedette.runtime.libc;
