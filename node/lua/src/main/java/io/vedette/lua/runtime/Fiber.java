@@ -62,6 +62,11 @@ public final class Fiber {
     PAUSE = pause;
   }
 
+  /** Returns whether a fiber runs on its caller's thread, and not on a thread of its own. */
+  public static boolean hasContinuations() {
+    return PAUSE != null;
+  }
+
   /**
    * A continuation scope. {@link #pause} suspends the scope's innermost fiber and all fibers nested
    * in it.
@@ -71,14 +76,14 @@ public final class Fiber {
 
     public Scope(String name) {
       try {
-        scope = PAUSE == null ? null : (Object) NEW_SCOPE.invokeExact(name);
+        scope = hasContinuations() ? (Object) NEW_SCOPE.invokeExact(name) : null;
       } catch (Throwable e) {
         throw unchecked(e);
       }
     }
 
     public void pause() {
-      if (PAUSE == null) {
+      if (!hasContinuations()) {
         ThreadFiber.pause(this);
         return;
       }
@@ -96,7 +101,7 @@ public final class Fiber {
   private final ThreadFiber threadFiber;
 
   public Fiber(Scope scope, Runnable body) {
-    threadFiber = PAUSE == null ? new ThreadFiber(scope, body) : null;
+    threadFiber = hasContinuations() ? null : new ThreadFiber(scope, body);
     if (threadFiber != null) {
       continuation = null;
       return;

@@ -1,6 +1,7 @@
 package io.vedette.node.engine.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,5 +22,17 @@ class PausableTaskTest {
     assertThat(steps).containsExactly("before");
     assertThat(task.resume()).isTrue();
     assertThat(steps).containsExactly("before", "after");
+  }
+
+  @Test
+  void aFailureAfterAPauseReachesTheCaller() {
+    RuntimeException failure = new IllegalStateException("planted");
+    PausableTask task =
+        PausableTask.run(
+            () -> {
+              PausableTask.pause();
+              throw failure;
+            });
+    assertThatThrownBy(task::resume).isSameAs(failure);
   }
 }
