@@ -4,7 +4,7 @@ package io.vedette.cluster;
 public final class PollSleep {
   private PollSleep() {}
 
-  public static void ms(int ms) {
+  public static void ms(long ms) {
     try {
       Thread.sleep(ms);
     } catch (InterruptedException e) {

@@ -1,5 +1,7 @@
 package io.vedette.sentinel.election;
 
+import io.vedette.runtime.retry.Backoff;
+
 /**
  * Applies exponential backoff to elections that commit nothing.
  *
@@ -11,9 +13,7 @@ final class ElectionBackoff {
   /** The attempts allowed without backoff, because split votes and lost messages are normal. */
   private static final int FREE_TRIES = 3;
 
-  private static final int FIRST_PAUSE_MS = 250;
-  private static final int MAX_PAUSE_MS = 5_000;
-  private static final int MAX_DOUBLINGS = 5;
+  private static final Backoff BACKOFF = new Backoff(250, 5_000);
 
   private Object electionConditions = "";
   private long settledEpoch;
@@ -39,9 +39,7 @@ final class ElectionBackoff {
   }
 
   boolean mayTry(long nowMs) {
-    long paused = epoch - settledEpoch - FREE_TRIES;
-    return paused < 0
-        || nowMs - triedMs
-            >= Math.min(MAX_PAUSE_MS, FIRST_PAUSE_MS << Math.min(paused, MAX_DOUBLINGS));
+    long failures = epoch - settledEpoch - FREE_TRIES + 1;
+    return failures < 1 || nowMs - triedMs >= BACKOFF.delayMs(failures);
   }
 }

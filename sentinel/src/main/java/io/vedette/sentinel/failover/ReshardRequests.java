@@ -7,6 +7,7 @@ import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotMove;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.runtime.retry.Backoff;
 import io.vedette.sentinel.monitor.JournalLatency;
 import io.vedette.sentinel.placement.Resharding;
 import java.util.HashMap;
@@ -23,8 +24,7 @@ public final class ReshardRequests {
   /** The lifetime of a request, which is much longer than an election. */
   private static final int REQUEST_MS = 10_000;
 
-  private static final int FIRST_PAUSE_MS = 1_000;
-  private static final int MAX_PAUSE_MS = 30_000;
+  private static final Backoff BACKOFF = new Backoff(1_000, 30_000);
 
   private static final int NOTHING = -2;
 
@@ -38,8 +38,8 @@ public final class ReshardRequests {
     REBALANCER
   }
 
-  private record Pause(int failures, long lengthMs, long untilMs) {
-    static final Pause NONE = new Pause(0, 0, 0);
+  private record Pause(int failures, long untilMs) {
+    static final Pause NONE = new Pause(0, 0);
   }
 
   /** A cached resharding plan, which is expensive to compute for many shards. */
@@ -150,13 +150,8 @@ public final class ReshardRequests {
 
   /** Backs off after an ownership transfer has timed out. */
   void onMoveFailed(SlotMove move, long nowMs) {
-    pauses.merge(
-        move.since(),
-        new Pause(1, FIRST_PAUSE_MS, nowMs + FIRST_PAUSE_MS),
-        (before, first) -> {
-          long lengthMs = Math.min(MAX_PAUSE_MS, before.lengthMs * 2);
-          return new Pause(before.failures + 1, lengthMs, nowMs + lengthMs);
-        });
+    int failures = pauses.getOrDefault(move.since(), Pause.NONE).failures + 1;
+    pauses.put(move.since(), new Pause(failures, nowMs + BACKOFF.delayMs(failures)));
   }
 
   /** Applies the next resharding step to the topology that is about to be proposed. */

@@ -2,7 +2,9 @@ package io.vedette.node.subsystem.aof;
 
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.runtime.retry.Backoff;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Records the last disk error of the append-only file and when to retry. Does no I/O; times are
@@ -16,13 +18,12 @@ final class AofErrorState {
   /** The delay before a failed write is retried. */
   static final long WRITE_RETRY_NS = 100_000_000;
 
-  private static final long FIRST_RETRY_NS = 200_000_000;
-  private static final long MAX_RETRY_NS = 1_000_000_000;
+  private static final Backoff NEW_FILE_BACKOFF = new Backoff(200, 1_000);
 
   private String error;
   private String spaceShortage;
   private long retryAtNs;
-  private long freshDelayNs = FIRST_RETRY_NS;
+  private long newFileFailures;
   private boolean lost;
 
   void writeFailed(String reason, long nowNs) {
@@ -40,15 +41,14 @@ final class AofErrorState {
   void fileLost(String reason, long nowNs) {
     error = reason;
     lost = true;
-    retryAtNs = nowNs + freshDelayNs;
-    freshDelayNs = Math.min(2 * freshDelayNs, MAX_RETRY_NS);
+    retryAtNs = nowNs + TimeUnit.MILLISECONDS.toNanos(NEW_FILE_BACKOFF.delayMs(++newFileFailures));
   }
 
   /** Called when a new file is complete or the AOF is disabled. */
   void clearErrors() {
     error = null;
     lost = false;
-    freshDelayNs = FIRST_RETRY_NS;
+    newFileFailures = 0;
   }
 
   /** Whether there is no unresolved error. */

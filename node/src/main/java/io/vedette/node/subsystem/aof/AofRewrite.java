@@ -1,6 +1,8 @@
 package io.vedette.node.subsystem.aof;
 
+import io.vedette.runtime.retry.Backoff;
 import io.vedette.runtime.state.ProtocolState;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Tracks the running AOF rewrite and the results of earlier ones. A rewrite has two steps, which
@@ -9,8 +11,7 @@ import io.vedette.runtime.state.ProtocolState;
  */
 final class AofRewrite {
   private static final int FAILURES_BEFORE_LIMIT = 3;
-  private static final long FIRST_LIMIT_NS = 60_000_000_000L;
-  private static final long MAX_LIMIT_NS = 60 * FIRST_LIMIT_NS;
+  private static final Backoff BACKOFF = new Backoff(60_000, 3_600_000);
   private static final long NONE = -1;
 
   private enum Phase implements ProtocolState<Phase> {
@@ -46,7 +47,6 @@ final class AofRewrite {
   private long lastSeconds = NONE;
   private boolean lastFailed;
   private int failuresInRow;
-  private long limitNs = FIRST_LIMIT_NS;
   private long notBeforeNs;
 
   /** Records a request for a rewrite that cannot begin yet. */
@@ -124,7 +124,6 @@ final class AofRewrite {
       lastFailed = false;
     }
     failuresInRow = 0;
-    limitNs = FIRST_LIMIT_NS;
   }
 
   void failed(long nowNs) {
@@ -132,8 +131,8 @@ final class AofRewrite {
     lastSeconds = (nowNs - startedNs) / 1_000_000_000;
     lastFailed = true;
     if (++failuresInRow >= FAILURES_BEFORE_LIMIT) {
-      notBeforeNs = nowNs + limitNs;
-      limitNs = Math.min(2 * limitNs, MAX_LIMIT_NS);
+      long delayMs = BACKOFF.delayMs(failuresInRow - FAILURES_BEFORE_LIMIT + 1);
+      notBeforeNs = nowNs + TimeUnit.MILLISECONDS.toNanos(delayMs);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.vedette.control.wire;
 
+import io.vedette.runtime.retry.Backoff;
 import io.vedette.runtime.state.ProtocolState;
 
 /**
@@ -42,8 +43,7 @@ final class PeerState {
   static final int MAX_PING_INTERVAL_MS = 5_000;
 
   static final int PING_TIMEOUT_MS = 1_500;
-  static final int MIN_BACKOFF_MS = 100;
-  static final int MAX_BACKOFF_MS = 800;
+  static final Backoff BACKOFF = new Backoff(100, 800);
 
   /** A peer that has not responded for this long is reported as silent. */
   static final int SILENT_MS = 3_000;
@@ -85,7 +85,7 @@ final class PeerState {
   private Phase phase = Phase.DISCONNECTED;
   private long phaseSinceMs;
   private long connectAtMs;
-  private int backoffMs = MIN_BACKOFF_MS;
+  private long failures;
   private boolean isNeeded;
   private long lastSentMs;
   private long lastReceivedMs = NEVER;
@@ -196,7 +196,7 @@ final class PeerState {
 
   void onOpen(long nowMs) {
     enter(Phase.OPEN, nowMs);
-    backoffMs = MIN_BACKOFF_MS;
+    failures = 0;
     lastPingMs = nowMs;
     hasSentSincePing = false;
     onPong();
@@ -216,8 +216,7 @@ final class PeerState {
   void onClosed(boolean closedByPeer, long nowMs) {
     pendingPingMs = NEVER;
     isNeeded = false;
-    connectAtMs = closedByPeer ? nowMs + backoffMs : nowMs;
-    backoffMs = closedByPeer ? Math.min(2 * backoffMs, MAX_BACKOFF_MS) : backoffMs;
+    connectAtMs = closedByPeer ? nowMs + BACKOFF.delayMs(++failures) : nowMs;
     enter(Phase.DISCONNECTED, nowMs);
   }
 

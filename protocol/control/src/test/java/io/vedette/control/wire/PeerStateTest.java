@@ -24,7 +24,7 @@ class PeerStateTest {
 
   private void open() {
     state.onSend(nowMs);
-    assertThat(within(PeerState.MAX_BACKOFF_MS + 200)).isEqualTo(Action.CONNECT);
+    assertThat(within((int) PeerState.BACKOFF.maxMs() + 200)).isEqualTo(Action.CONNECT);
     state.onConnecting(nowMs);
     state.onConnected(nowMs);
     state.onOpen(nowMs);
@@ -102,7 +102,7 @@ class PeerStateTest {
     long lastMs = nowMs;
     for (int i = 0; i < 10; i++) {
       state.onSend(nowMs);
-      assertThat(within(PeerState.MAX_BACKOFF_MS + 100)).isEqualTo(Action.CONNECT);
+      assertThat(within((int) PeerState.BACKOFF.maxMs() + 100)).isEqualTo(Action.CONNECT);
       lastMs = nowMs;
       state.onConnecting(nowMs);
       state.onClosed(true, nowMs);

@@ -5,6 +5,7 @@ import io.vedette.backup.BackupFile;
 import io.vedette.backup.BackupWriter;
 import io.vedette.client.Address;
 import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.runtime.retry.Backoff;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +19,9 @@ import java.util.concurrent.TimeUnit;
 final class BaseKeeper {
   private static final String ACTIVITY = "store a base snapshot";
   private static final long CHECK_INTERVAL_MS = 60_000;
-  private static final long MIN_RETRY_MS = 500;
 
-  /**
-   * The longest retry delay. Each attempt costs a master a snapshot, and all attempts fail while
-   * the destination is full.
-   */
-  private static final long MAX_RETRY_MS = 60_000;
+  /** Each attempt costs a master a snapshot, and all fail while the destination is full. */
+  private static final Backoff BACKOFF = new Backoff(500, 60_000);
 
   private final ArchiveState state;
 
@@ -33,7 +30,7 @@ final class BaseKeeper {
   }
 
   void run() throws InterruptedException {
-    long retryMs = MIN_RETRY_MS;
+    long failures = 0;
     while (true) {
       state.baseCheck.tryAcquire(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
       state.baseCheck.drainPermits();
@@ -43,11 +40,10 @@ final class BaseKeeper {
           storeBaseIfMissing(shard.getKey(), shard.getValue());
         }
         state.health.onSuccess(ACTIVITY);
-        retryMs = MIN_RETRY_MS;
+        failures = 0;
       } catch (IOException | BackupException | RuntimeException | OutOfMemoryError e) {
         state.health.onFailure(ACTIVITY, e);
-        Thread.sleep(retryMs);
-        retryMs = Math.min(2 * retryMs, MAX_RETRY_MS);
+        Thread.sleep(BACKOFF.delayMs(++failures));
         state.baseCheck.release();
       }
     }

@@ -5,6 +5,7 @@ import io.vedette.client.Connections;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.runtime.retry.Backoff;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ public final class CutClient implements Closeable {
   private static final long MAX_COOLDOWN_MS = 5_000;
 
   private static final long CONFIRM_TIMEOUT_NS = 10_000_000_000L;
-  private static final long MAX_CONFIRM_POLL_MS = 100;
+  private static final Backoff CONFIRM_BACKOFF = new Backoff(1, 100);
 
   private final SourceCluster cluster;
   private final Map<Address, RespClient> connections = new HashMap<>();
@@ -132,7 +133,7 @@ public final class CutClient implements Closeable {
   public void awaitConfirmation(Cut cut) throws IOException, InterruptedException {
     long startNs = System.nanoTime();
     List<ShardPosition> waiting = cut.shards();
-    for (long pollMs = 1; ; pollMs = Math.min(2 * pollMs, MAX_CONFIRM_POLL_MS)) {
+    for (int polls = 1; ; polls++) {
       List<String> shards = waiting.stream().map(ShardPosition::shard).toList();
       Map<String, Reply> states = exchange(shards, CutAttempt.STATE_COMMAND);
       List<ShardPosition> unconfirmed = new ArrayList<>();
@@ -148,7 +149,7 @@ public final class CutClient implements Closeable {
       if (System.nanoTime() - startNs > CONFIRM_TIMEOUT_NS) {
         throw new IOException(waiting.getFirst().shard() + " lacks a majority of its copies");
       }
-      Thread.sleep(pollMs);
+      Thread.sleep(CONFIRM_BACKOFF.delayMs(polls));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.vedette.backup.schedule;
 
 import io.vedette.backup.BackupInventory.Entry;
+import io.vedette.runtime.retry.Backoff;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +25,7 @@ record RetentionPlan(
    */
   private static final long ABANDONED_AFTER_MS = 86_400_000;
 
-  private static final long FIRST_RETRY_MS = 1_000;
-  private static final long MAX_RETRY_MS = 900_000;
+  private static final Backoff BACKOFF = new Backoff(1_000, 900_000);
 
   /**
    * Plans for a retention period that starts at {@code windowMs}.
@@ -83,6 +83,6 @@ record RetentionPlan(
 
   /** Returns the delay after this many consecutive failures. */
   static long retryDelayMs(int failures) {
-    return Math.min(FIRST_RETRY_MS << Math.min(failures - 1, 20), MAX_RETRY_MS);
+    return BACKOFF.delayMs(failures);
   }
 }

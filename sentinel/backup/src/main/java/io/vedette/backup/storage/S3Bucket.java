@@ -1,6 +1,7 @@
 package io.vedette.backup.storage;
 
 import io.vedette.protocol.health.CertificateFailure;
+import io.vedette.runtime.retry.Backoff;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -22,8 +23,7 @@ final class S3Bucket {
   /** About five minutes of backoff. */
   static final int LONG_ATTEMPTS = 36;
 
-  private static final long FIRST_BACKOFF_MS = 250;
-  private static final long MAX_BACKOFF_MS = 10_000;
+  private static final Backoff BACKOFF = new Backoff(250, 10_000);
   private static final Set<Integer> RETRIED_STATUSES = Set.of(408, 429, 500, 502, 503, 504);
   private static final Set<String> RETRIED_CODES =
       Set.of(
@@ -115,7 +115,7 @@ final class S3Bucket {
   }
 
   private void backOff(int attempt, IOException failure) throws InterruptedIOException {
-    long delayMs = Math.min(FIRST_BACKOFF_MS << (attempt - 1), MAX_BACKOFF_MS);
+    long delayMs = BACKOFF.delayMs(attempt);
     if (attempt >= SHORT_ATTEMPTS) {
       log.accept("warning: retrying in " + delayMs / 1000 + " s: " + failure.getMessage());
     }

@@ -3,16 +3,17 @@ package io.vedette.cli.importer.connection;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
+import io.vedette.runtime.retry.Backoff;
 
 /** Paces the retries of one operation with exponential backoff, and ends them after a timeout. */
 public final class RetryTimer {
   public static final int DEFAULT_TIMEOUT_MS = 300_000;
 
-  private static final int MAX_DELAY_MS = 500;
+  private static final Backoff BACKOFF = new Backoff(1, 500);
 
   private final int timeoutMs;
   private long firstFailureMs;
-  private int delayMs;
+  private int failures;
 
   public RetryTimer() {
     this(DEFAULT_TIMEOUT_MS);
@@ -28,12 +29,11 @@ public final class RetryTimer {
    * @throws ClusterException with the description of the failure, once the timeout has passed
    */
   public void backOff(String failure) {
-    if (delayMs == 0) {
+    if (failures == 0) {
       firstFailureMs = Timeout.nowMs();
     } else if (Timeout.nowMs() - firstFailureMs > timeoutMs) {
       throw new ClusterException(failure + " (retried for " + timeoutMs / 1000 + " s)");
     }
-    delayMs = Math.clamp(2L * delayMs, 1, MAX_DELAY_MS);
-    PollSleep.ms(delayMs);
+    PollSleep.ms(BACKOFF.delayMs(++failures));
   }
 }

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.blocking;
 
+import io.vedette.runtime.retry.Backoff;
 import io.vedette.runtime.state.ProtocolState;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,10 +37,8 @@ final class MultiShardPop {
    */
   static final long SLOW_MASTER_TIMEOUT_MS = 5 * WAIT_TIMEOUT_MS;
 
-  /** The initial delay before retrying an unavailable shard; it doubles each time. */
-  static final long FIRST_PAUSE_MS = 10;
-
-  static final long MAX_PAUSE_MS = 1000;
+  /** The delays before retrying an unavailable shard. */
+  private static final Backoff BACKOFF = new Backoff(10, 1_000);
 
   /** Access to the shards, the client and timers. Keys are identified by index, from 0. */
   interface World {
@@ -135,7 +134,7 @@ final class MultiShardPop {
     void onWaiting() {
       if (shardProbes.contains(this)) {
         awaited = false;
-        pauseMs = FIRST_PAUSE_MS;
+        retries = 0;
         decide();
       } else {
         // Cancel again: the first cancellation went over a connection that was lost.
@@ -152,7 +151,7 @@ final class MultiShardPop {
       if (shardProbes.contains(this)) {
         awaited = false;
         offered = keys[Math.min(which, keys.length - 1)];
-        pauseMs = FIRST_PAUSE_MS;
+        retries = 0;
         decide();
       } else {
         end.run();
@@ -185,7 +184,7 @@ final class MultiShardPop {
   /** Cancels the timeout for outstanding shard replies; null if none is running. */
   private Runnable cancelReplyTimeout;
 
-  private long pauseMs = FIRST_PAUSE_MS;
+  private long retries;
 
   /** Whether the client is marked as blocked. */
   private boolean waits;
@@ -233,8 +232,7 @@ final class MultiShardPop {
   }
 
   private void later(Runnable task) {
-    world.after(pauseMs, task);
-    pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
+    world.after(BACKOFF.delayMs(++retries), task);
   }
 
   private void decide() {

@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.blocking;
 
+import io.vedette.runtime.retry.Backoff;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,10 +22,8 @@ import java.util.TreeMap;
 final class MultiShardRead {
   static final long WAIT_TIMEOUT_MS = 200;
 
-  /** The initial delay before retrying an unavailable shard; it doubles each time. */
-  static final long FIRST_PAUSE_MS = 10;
-
-  static final long MAX_PAUSE_MS = 1000;
+  /** The delays before retrying an unavailable shard. */
+  private static final Backoff BACKOFF = new Backoff(10, 1_000);
 
   /** Access to the shards, the client and timers. Streams are identified by index, from 0. */
   interface World {
@@ -129,14 +128,13 @@ final class MultiShardRead {
         parts.remove(this);
         lost++;
         world.after(
-            pauseMs,
+            BACKOFF.delayMs(++retries),
             () -> {
               lost--;
               if (end == null) {
                 read(streams);
               }
             });
-        pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
       }
       decide();
     }
@@ -148,7 +146,7 @@ final class MultiShardRead {
   /** The number of per-shard reads that will be retried. */
   private int lost;
 
-  private long pauseMs = FIRST_PAUSE_MS;
+  private long retries;
   private Runnable disarm = () -> {};
   private Runnable cancelReplyTimeout;
   private boolean isMarkedBlocked;

@@ -6,6 +6,7 @@ import io.vedette.node.proxy.upstream.link.ShardTarget;
 import io.vedette.protocol.reads.ReadFrom;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.runtime.retry.Backoff;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,8 +15,7 @@ import java.util.List;
  * replica for a client and connects in the background, so a read never waits for a connection.
  */
 final class ReplicaSet {
-  static final long MIN_BACKOFF_MS = 50;
-  private static final long MAX_BACKOFF_MS = 2_000;
+  private static final Backoff BACKOFF = new Backoff(50, 2_000);
 
   /** The successive connections to one replica for one RESP version. */
   private final class Link {
@@ -23,7 +23,7 @@ final class ReplicaSet {
     private final int protocol;
     private final boolean isNear;
     private ReplicaUpstream connection;
-    private final ReconnectBackoff backoff = new ReconnectBackoff(MIN_BACKOFF_MS, MAX_BACKOFF_MS);
+    private final ReconnectBackoff backoff = new ReconnectBackoff(BACKOFF);
 
     Link(CopyLocation replica, int protocol) {
       this.target = new ShardTarget(shard.name(), replica.endpoint(), layout.epoch(), 0);

@@ -1,5 +1,7 @@
 package io.vedette.node.subsystem.replication.replica;
 
+import io.vedette.runtime.retry.Backoff;
+
 /** Decides when a replica next connects to its master. Times are monotonic milliseconds. */
 final class ReconnectSchedule {
   /** The first retries are quick, because a new master may not know its role yet. */
@@ -8,7 +10,7 @@ final class ReconnectSchedule {
   private static final long QUICK_RETRY_MS = 50;
 
   /** A new master receives the topology at about the same time as its replicas. */
-  private static final long NEW_MASTER_RETRY_MS = 10;
+  private static final Backoff TO_NEW_MASTER = new Backoff(10, QUICK_RETRY_MS);
 
   static final long RETRY_MS = 1000;
 
@@ -17,16 +19,16 @@ final class ReconnectSchedule {
 
   private long retryAtMs;
 
-  private long quickDelayMs = QUICK_RETRY_MS;
+  private boolean isMasterNew;
 
   void onNewMaster() {
     tries = 0;
-    quickDelayMs = NEW_MASTER_RETRY_MS;
+    isMasterNew = true;
   }
 
   void onLinkUp() {
     tries = 0;
-    quickDelayMs = QUICK_RETRY_MS;
+    isMasterNew = false;
   }
 
   /** Skips the quick retries, because each attempt makes the master produce a snapshot. */
@@ -36,8 +38,9 @@ final class ReconnectSchedule {
 
   /** Schedules the attempt after a lost link, and returns its delay. */
   long scheduleNext(long nowMs) {
-    long delayMs = tries++ < QUICK_TRIES ? quickDelayMs : RETRY_MS;
-    quickDelayMs = Math.min(2 * quickDelayMs, QUICK_RETRY_MS);
+    tries++;
+    long quickDelayMs = isMasterNew ? TO_NEW_MASTER.delayMs(tries) : QUICK_RETRY_MS;
+    long delayMs = tries <= QUICK_TRIES ? quickDelayMs : RETRY_MS;
     scheduleAt(nowMs + delayMs);
     return delayMs;
   }

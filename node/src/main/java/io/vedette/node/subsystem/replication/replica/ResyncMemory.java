@@ -2,6 +2,7 @@ package io.vedette.node.subsystem.replication.replica;
 
 import io.vedette.node.engine.SnapshotMemory;
 import io.vedette.node.subsystem.replication.common.LinkEvent;
+import io.vedette.runtime.retry.Backoff;
 import io.vedette.store.keyspace.Keyspace;
 
 /**
@@ -9,13 +10,8 @@ import io.vedette.store.keyspace.Keyspace;
  * Confined to the shard's thread.
  */
 final class ResyncMemory {
-  /**
-   * The first retry delay after a snapshot that is too large. The delay doubles, because each
-   * attempt makes the master produce a snapshot.
-   */
-  private static final long MIN_BACKOFF_MS = 5_000;
-
-  private static final long MAX_BACKOFF_MS = 160_000;
+  /** The delays after a snapshot that is too large. Each attempt costs the master a snapshot. */
+  private static final Backoff BACKOFF = new Backoff(5_000, 160_000);
 
   /** How long a resync pauses for the heap to shrink before it releases the old data. */
   private static final long MAX_NEAR_LIMIT_MS = 3_000;
@@ -30,7 +26,7 @@ final class ResyncMemory {
   private final DataReplacement replacement;
   private final ReleasedData released;
   private SnapshotMemory memory = SnapshotMemory.UNLIMITED;
-  private long backoffMs = MIN_BACKOFF_MS;
+  private int rejections;
   private int postponements;
 
   /** The last part of a snapshot that is paused near the memory limit; otherwise null. */
@@ -46,7 +42,7 @@ final class ResyncMemory {
   }
 
   void resetBackoff() {
-    backoffMs = MIN_BACKOFF_MS;
+    rejections = 0;
     postponements = 0;
   }
 
@@ -91,10 +87,11 @@ final class ResyncMemory {
         }
       }
       case NEEDS_RELEASE -> releaseData(part, room);
-      case TOO_LARGE -> {
-        role.rejectSnapshot(Math.max(0, room.freeBytes() + room.ownBytes()), backoffMs, nowMs);
-        backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
-      }
+      case TOO_LARGE ->
+          role.rejectSnapshot(
+              Math.max(0, room.freeBytes() + room.ownBytes()),
+              BACKOFF.delayMs(++rejections),
+              nowMs);
       case BLOCKED_BY_OTHERS -> {
         postponements++;
         role.postponeResync(nowMs);

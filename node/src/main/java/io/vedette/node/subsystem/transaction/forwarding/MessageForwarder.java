@@ -10,6 +10,7 @@ import io.vedette.node.subsystem.transaction.message.PeerMessage.ForwardResult;
 import io.vedette.node.subsystem.transaction.message.PeerMessage.LeaseReleased;
 import io.vedette.protocol.topology.ChannelKeys;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.runtime.retry.Backoff;
 import io.vedette.runtime.state.ProtocolState;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.Session;
@@ -37,8 +38,7 @@ public final class MessageForwarder {
   /** How long new messages take a two-phase commit after the receiver has denied a lease. */
   private static final long SUSPENSION_MS = 500;
 
-  private static final long MIN_RETRY_DELAY_MS = 5;
-  private static final long MAX_RETRY_DELAY_MS = 100;
+  private static final Backoff BACKOFF = new Backoff(5, 100);
   private static final long MIN_TIMEOUT_MS = 1_000;
   private static final long MAX_TIMEOUT_MS = 30_000;
   private static final int PAUSE_ID_INDEX = 2;
@@ -102,7 +102,7 @@ public final class MessageForwarder {
   private long sentAtMs;
   private long lastRoundTripMs;
   private long timeoutMs = MIN_TIMEOUT_MS;
-  private long retryDelayMs = MIN_RETRY_DELAY_MS;
+  private long failures;
   private long leaseEndMs = Long.MIN_VALUE;
   private boolean isLeaseRevoked;
 
@@ -277,7 +277,7 @@ public final class MessageForwarder {
     lastRoundTripMs = context.nowMs() - sentAtMs;
     if (hasProgress) {
       timeoutMs = MIN_TIMEOUT_MS;
-      retryDelayMs = MIN_RETRY_DELAY_MS;
+      failures = 0;
     }
     if (result.grantsLease() || hasProgress) {
       retryNow();
@@ -309,8 +309,7 @@ public final class MessageForwarder {
   private void backOff() {
     transitionTo(State.BACKING_OFF);
     endLease();
-    context.copy.ports().schedule(retryDelayMs, RetryDue.INSTANCE);
-    retryDelayMs = Math.min(2 * retryDelayMs, MAX_RETRY_DELAY_MS);
+    context.copy.ports().schedule(BACKOFF.delayMs(++failures), RetryDue.INSTANCE);
   }
 
   private void endBackoff() {
@@ -326,7 +325,7 @@ public final class MessageForwarder {
 
   public void onTopology() {
     setSuspended(false);
-    retryDelayMs = MIN_RETRY_DELAY_MS;
+    failures = 0;
     if (state == State.BACKING_OFF || state == State.AWAITING_RESULT && isTargetReplaced()) {
       retryNow();
     }

@@ -1,33 +1,29 @@
 package io.vedette.node.proxy.upstream.link;
 
-/**
- * Exponential backoff for reconnecting to a shard: the delay doubles with each failure, up to a
- * limit. The caller supplies the time.
- */
+import io.vedette.runtime.retry.Backoff;
+
+/** Decides when the proxy next connects to a shard. The caller supplies the time. */
 public final class ReconnectBackoff {
-  static final long FIRST_RETRY_MS = 5;
   public static final long LAST_RETRY_MS = 80;
   public static final long REFUSED_RETRY_MS = 20;
 
+  private static final Backoff TO_MASTER = new Backoff(5, LAST_RETRY_MS);
   private static final int WAITED_DIVISOR = 8;
   private static final long NEVER = Long.MIN_VALUE;
 
-  private final long minDelayMs;
-  private final long maxDelayMs;
-  private long delayMs;
+  private final Backoff delays;
+  private long failures;
   private long refusedSinceMs = NEVER;
   private long notBeforeMs = NEVER;
   private boolean hasSucceeded;
 
   /** Creates the backoff for a connection to a master, for which clients are waiting. */
   public ReconnectBackoff() {
-    this(FIRST_RETRY_MS, LAST_RETRY_MS);
+    this(TO_MASTER);
   }
 
-  public ReconnectBackoff(long minDelayMs, long maxDelayMs) {
-    this.minDelayMs = minDelayMs;
-    this.maxDelayMs = maxDelayMs;
-    this.delayMs = minDelayMs;
+  public ReconnectBackoff(Backoff delays) {
+    this.delays = delays;
   }
 
   public boolean isDue(long nowMs) {
@@ -37,8 +33,7 @@ public final class ReconnectBackoff {
   /** Records a failed attempt. */
   public void failed(long nowMs) {
     hasSucceeded = false;
-    notBeforeMs = nowMs + delayMs;
-    delayMs = Math.min(delayMs * 2, maxDelayMs);
+    notBeforeMs = nowMs + delays.delayMs(++failures);
   }
 
   /** Records the loss of a socket. Only one that has done useful work is replaced at once. */
@@ -65,7 +60,7 @@ public final class ReconnectBackoff {
   long stillRefused(long nowMs) {
     refusedSinceMs = refusedSinceMs == NEVER ? nowMs : refusedSinceMs;
     long waitedMs = nowMs - refusedSinceMs;
-    notBeforeMs = nowMs + Math.clamp(waitedMs / WAITED_DIVISOR, minDelayMs, maxDelayMs);
+    notBeforeMs = nowMs + Math.clamp(waitedMs / WAITED_DIVISOR, delays.firstMs(), delays.maxMs());
     return waitedMs;
   }
 
@@ -73,7 +68,7 @@ public final class ReconnectBackoff {
   public void succeeded() {
     hasSucceeded = true;
     refusedSinceMs = NEVER;
-    delayMs = minDelayMs;
+    failures = 0;
   }
 
   public void atOnce() {

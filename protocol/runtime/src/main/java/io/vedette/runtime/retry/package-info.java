@@ -1,0 +1,2 @@
+/** The delays between retries. */
+package io.vedette.runtime.retry;
