@@ -7,10 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A RESP2 reply. */
+/** A RESP2 or RESP3 reply, as {@link ReplyDecoder} parses it. */
 public sealed interface Reply {
 
-  /** A simple or bulk string, read as UTF-8. */
+  /** A simple or bulk string. */
   record Text(String value) implements Reply {}
 
   record Number(long value) implements Reply {}
@@ -34,6 +34,29 @@ public sealed interface Reply {
   /** An array. */
   record Many(List<Reply> items) implements Reply {}
 
+  /**
+   * A value of a type that has no record of its own, such as a RESP3 double or map.
+   *
+   * @param value its RESP2 form; the keys and values of a map alternate
+   */
+  record Typed(char type, Reply value) implements Reply {}
+
+  /** The byte that marks the RESP type. Any null is {@code _}, and any error is {@code -}. */
+  default char type() {
+    return switch (this) {
+      case Text _ -> '$';
+      case Number _ -> ':';
+      case Failure _ -> '-';
+      case Nil _ -> '_';
+      case Many _ -> '*';
+      case Typed typed -> typed.type;
+    };
+  }
+
+  default boolean isError() {
+    return this instanceof Failure;
+  }
+
   /** Whether this is a string with exactly this value. */
   default boolean is(String expected) {
     return this instanceof Text text && text.value().equals(expected);
@@ -50,13 +73,18 @@ public sealed interface Reply {
       case Text text -> text.value();
       case Number number -> Long.toString(number.value());
       case Failure failure -> failure.message();
+      case Typed typed -> typed.value().text();
       case Nil _, Many _ -> "";
     };
   }
 
-  /** The items of an array; empty for anything else. */
+  /** The items of an aggregate; empty for anything else. */
   default List<Reply> items() {
-    return this instanceof Many many ? many.items() : List.of();
+    return switch (this) {
+      case Many many -> many.items();
+      case Typed typed -> typed.value().items();
+      default -> List.of();
+    };
   }
 
   /** A flat array of names and values as a map. */

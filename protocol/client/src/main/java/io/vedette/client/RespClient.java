@@ -4,14 +4,12 @@ import io.vedette.protocol.resp.CommandText;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +19,8 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * One blocking connection that speaks RESP2. Not for use by two threads at a time, except that one
- * may {@link #send} while another {@link #read}s, and any may {@link #close}.
+ * One blocking RESP connection. Not for use by two threads at a time, except that one may {@link
+ * #send} while another {@link #read}s, and any may {@link #close}.
  */
 public final class RespClient implements Closeable {
   private static final int BUFFER_BYTES = 16 * 1024;
@@ -34,10 +32,10 @@ public final class RespClient implements Closeable {
   private static final int TLS_ALERT = 0x15;
 
   private final Socket socket;
-  private final InputStream in;
+  private final Input in;
   private final OutputStream out;
   private boolean hasAnswered;
-  private Charset charset = StandardCharsets.UTF_8;
+  private ReplyDecoder replies;
 
   /** Reads buffered bytes without locking, because only one thread reads. */
   private static final class Input extends BufferedInputStream {
@@ -50,12 +48,20 @@ public final class RespClient implements Closeable {
       byte[] bytes = buf;
       return bytes != null && pos < count ? bytes[pos++] & 0xff : super.read();
     }
+
+    /** Waits for the next byte and returns it without consuming it; -1 at the end. */
+    int peek() throws IOException {
+      int next = read();
+      pos -= next < 0 ? 0 : 1;
+      return next;
+    }
   }
 
   private RespClient(Socket socket) throws IOException {
     this.socket = socket;
     this.in = new Input(socket.getInputStream());
     this.out = new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES);
+    this.replies = new ReplyDecoder(in, StandardCharsets.UTF_8, false);
   }
 
   /**
@@ -131,7 +137,13 @@ public final class RespClient implements Closeable {
 
   /** Switches arguments and replies to one char per byte, which is binary-safe. */
   public RespClient withBytes() {
-    charset = StandardCharsets.ISO_8859_1;
+    replies = new ReplyDecoder(in, StandardCharsets.ISO_8859_1, replies.marksStatus());
+    return this;
+  }
+
+  /** Makes simple strings differ from bulk strings, for a caller that displays the type. */
+  public RespClient withStatusMarked() {
+    replies = new ReplyDecoder(in, replies.charset(), true);
     return this;
   }
 
@@ -187,7 +199,7 @@ public final class RespClient implements Closeable {
   /** Buffers a command; {@link #flush} sends it. */
   public void send(String... arguments) throws IOException {
     out.write(
-        charset == StandardCharsets.UTF_8
+        replies.charset() == StandardCharsets.UTF_8
             ? CommandText.ofUtf8(arguments)
             : CommandText.of(arguments));
   }
@@ -212,16 +224,14 @@ public final class RespClient implements Closeable {
 
   /** Waits for the next reply. */
   public Reply read() throws IOException {
-    String line = readLine();
-    String rest = line.substring(1);
-    return switch (line.charAt(0)) {
-      case '+' -> new Reply.Text(rest);
-      case '-' -> new Reply.Failure(rest);
-      case ':' -> new Reply.Number(Long.parseLong(rest));
-      case '$' -> readBulk(Integer.parseInt(rest));
-      case '*' -> readArray(Integer.parseInt(rest));
-      default -> throw new IOException("not a RESP2 reply: " + line);
-    };
+    if (!hasAnswered) {
+      awaitFirstByte();
+    }
+    try {
+      return replies.read();
+    } catch (IOException e) {
+      throw explained(e);
+    }
   }
 
   @Override
@@ -229,41 +239,20 @@ public final class RespClient implements Closeable {
     socket.close();
   }
 
-  /** Reads the string that follows a line with its length. */
-  public Reply readBulk(int length) throws IOException {
-    if (length < 0) {
-      return new Reply.Nil();
-    }
-    byte[] bytes = in.readNBytes(length);
-    if (bytes.length < length || in.read() < 0 || in.read() < 0) {
-      throw closed();
-    }
-    return new Reply.Text(new String(bytes, charset));
-  }
-
-  private Reply readArray(int length) throws IOException {
-    if (length < 0) {
-      return new Reply.Nil();
-    }
-    List<Reply> items = new ArrayList<>(Math.min(length, 1024));
-    for (int i = 0; i < length; i++) {
-      items.add(read());
-    }
-    return new Reply.Many(items);
-  }
-
-  private int readByte() throws IOException {
+  private void awaitFirstByte() throws IOException {
     int next;
     try {
-      next = in.read();
+      next = in.peek();
     } catch (IOException e) {
       throw explained(e);
     }
     if (isAwaitingFirstPlainReply() && (next < 0 || next == TLS_ALERT)) {
       throw ConnectionFailure.closedWithoutTls();
     }
-    hasAnswered |= next >= 0;
-    return next;
+    if (next < 0) {
+      throw ReplyDecoder.closed();
+    }
+    hasAnswered = true;
   }
 
   private boolean isAwaitingFirstPlainReply() {
@@ -281,24 +270,5 @@ public final class RespClient implements Closeable {
     return socket instanceof SSLSocket && (!hasAnswered || failure instanceof SSLException)
         ? ConnectionFailure.beforeFirstAnswer(failure)
         : failure;
-  }
-
-  /** Reads one line of a reply, for a caller that needs more of its type than {@link Reply} has. */
-  public String readLine() throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (int next = readByte(); next != '\r'; next = readByte()) {
-      if (next < 0) {
-        throw closed();
-      }
-      line.append((char) next);
-    }
-    if (in.read() != '\n' || line.isEmpty()) {
-      throw new IOException("malformed reply line");
-    }
-    return line.toString();
-  }
-
-  private static EOFException closed() {
-    return new EOFException("connection closed by server");
   }
 }

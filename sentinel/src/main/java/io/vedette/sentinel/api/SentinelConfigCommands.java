@@ -1,5 +1,6 @@
 package io.vedette.sentinel.api;
 
+import io.vedette.client.ReplyDecoder;
 import io.vedette.control.BackupQueries;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.HelpReply;
@@ -165,8 +166,7 @@ final class SentinelConfigCommands {
     if (reply[0] == '-') {
       return reply;
     }
-    String bulk = new String(reply, StandardCharsets.ISO_8859_1).split("\r\n")[1];
-    String[] nameAndValue = bulk.split(" ", 2);
+    String[] nameAndValue = ReplyDecoder.parse(reply, 0, reply.length).text().split(" ", 2);
     control.removeSetting(nameAndValue[0], nameAndValue[1]);
     return OK;
   }
@@ -184,9 +184,9 @@ final class SentinelConfigCommands {
     if (reply[0] == '-') {
       return reply;
     }
-    String names = new String(reply, 1, reply.length - 1, StandardCharsets.US_ASCII);
+    String names = ReplyDecoder.parse(reply, 0, reply.length).text();
     int value = FIRST_VALUE;
-    for (String name : names.strip().split(" ")) {
+    for (String name : names.split(" ")) {
       control.broadcastSetting(name, args[value]);
       value += 2;
     }

@@ -1,8 +1,9 @@
 package io.vedette.sentinel.redis;
 
+import io.vedette.client.Reply;
+import io.vedette.client.ReplyDecoder;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.ReplyScanner;
-import io.vedette.sentinel.redis.core.RedisReply;
 import io.vedette.sentinel.socket.ReconnectingConnection;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -14,7 +15,7 @@ final class RedisReplyParser implements ReconnectingConnection.Reader {
   private static final int MAX_REPLY_BYTES = 1024 * 1024;
 
   private final ReplyScanner scanner = new ReplyScanner();
-  private final Consumer<RedisReply> replies;
+  private final Consumer<Reply> replies;
   private byte[] bytes = new byte[1024];
   private int length;
   private int toSkip;
@@ -22,7 +23,7 @@ final class RedisReplyParser implements ReconnectingConnection.Reader {
   /**
    * @param toSkip the number of handshake replies to discard
    */
-  RedisReplyParser(int toSkip, Consumer<RedisReply> replies) {
+  RedisReplyParser(int toSkip, Consumer<Reply> replies) {
     this.toSkip = toSkip;
     this.replies = replies;
   }
@@ -47,7 +48,7 @@ final class RedisReplyParser implements ReconnectingConnection.Reader {
       if (toSkip > 0) {
         toSkip--;
       } else {
-        replies.accept(RedisReply.read(bytes, from));
+        replies.accept(ReplyDecoder.parse(bytes, from, end));
       }
       from = end;
     }

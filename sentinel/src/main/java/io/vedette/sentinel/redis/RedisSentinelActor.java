@@ -3,6 +3,7 @@ package io.vedette.sentinel.redis;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import io.vedette.client.Reply;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.config.ByteStrings;
@@ -10,7 +11,6 @@ import io.vedette.runtime.logging.LogLevel;
 import io.vedette.runtime.logging.LogThreshold;
 import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.sentinel.api.RedisSentinelBackend.Figures;
-import io.vedette.sentinel.redis.core.RedisReply;
 import io.vedette.sentinel.redis.core.RedisSentinelCore;
 import io.vedette.sentinel.redis.core.RedisSentinelEffect;
 import java.io.IOException;
@@ -40,7 +40,7 @@ final class RedisSentinelActor {
 
   record LinkRefused(long link) implements Command {}
 
-  record LinkReplied(long link, RedisReply reply) implements Command {}
+  record LinkReplied(long link, Reply reply) implements Command {}
 
   record HelloReceived(String hello) implements Command {}
 

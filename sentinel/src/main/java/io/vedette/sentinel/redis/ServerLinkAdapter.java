@@ -2,13 +2,13 @@ package io.vedette.sentinel.redis;
 
 import akka.actor.typed.ActorRef;
 import io.netty.channel.EventLoop;
+import io.vedette.client.Reply;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.sentinel.redis.RedisSentinelActor.HelloReceived;
 import io.vedette.sentinel.redis.RedisSentinelActor.LinkClosed;
 import io.vedette.sentinel.redis.RedisSentinelActor.LinkConnected;
 import io.vedette.sentinel.redis.RedisSentinelActor.LinkRefused;
 import io.vedette.sentinel.redis.RedisSentinelActor.LinkReplied;
-import io.vedette.sentinel.redis.core.RedisReply;
 import io.vedette.sentinel.redis.core.RedisSentinelEffect;
 import io.vedette.sentinel.socket.ReconnectingConnection;
 import io.vedette.transport.Transport;
@@ -22,7 +22,7 @@ import java.util.List;
  */
 final class ServerLinkAdapter {
   private interface Listener extends ReconnectingConnection.Listener {
-    void replied(RedisReply reply);
+    void replied(Reply reply);
   }
 
   private static final String HELLO_CHANNEL = "__sentinel__:hello";
@@ -124,7 +124,7 @@ final class ServerLinkAdapter {
     }
 
     @Override
-    public void replied(RedisReply reply) {
+    public void replied(Reply reply) {
       actor.tell(new LinkReplied(link, reply));
     }
   }
@@ -140,10 +140,9 @@ final class ServerLinkAdapter {
     public void refused() {}
 
     @Override
-    public void replied(RedisReply reply) {
+    public void replied(Reply reply) {
       // A Pub/Sub message is an array of "message", the channel and the text.
-      if (reply.items().size() == 3 && reply.items().get(2).text() != null) {
-        String text = reply.items().get(2).text();
+      if (reply.items().size() == 3 && reply.items().get(2) instanceof Reply.Text(String text)) {
         actor.tell(new HelloReceived(text));
       }
     }

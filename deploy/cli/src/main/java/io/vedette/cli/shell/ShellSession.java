@@ -1,5 +1,6 @@
 package io.vedette.cli.shell;
 
+import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.runtime.config.ConfigTokenizer;
 import java.io.BufferedReader;
@@ -46,7 +47,7 @@ public final class ShellSession {
   private boolean hasFailed;
 
   public ShellSession(RespClient client, PrintStream out, boolean isRaw) {
-    this.client = client.withBytes();
+    this.client = client.withBytes().withStatusMarked();
     this.out = out;
     this.isRaw = isRaw;
   }
@@ -103,13 +104,14 @@ public final class ShellSession {
   }
 
   private void printReplies(String name, List<String> command) throws IOException {
-    ShellReply reply = ShellReply.read(client);
-    while (reply.isUnrelatedTo(name)) {
+    Reply reply = client.read();
+    while (isUnrelatedPush(reply, name)) {
       print(reply);
-      reply = ShellReply.read(client);
+      reply = client.read();
     }
     if (!reply.isError() && (REPORTS.contains(name) || REPORTS.contains(name(command, 2)))) {
-      print(reply.raw().endsWith("\n") ? reply.raw() : reply.raw() + "\n");
+      String report = ReplyFormat.raw(reply);
+      print(report.endsWith("\n") ? report : report + "\n");
     } else {
       print(reply);
     }
@@ -118,12 +120,18 @@ public final class ShellSession {
     }
     if (ONE_REPLY_PER_ARGUMENT.contains(name)) {
       for (int i = 2; i < command.size(); i++) {
-        print(ShellReply.read(client));
+        print(client.read());
       }
     }
     while (STREAMING.contains(name) && !out.checkError()) {
-      print(ShellReply.read(client));
+      print(client.read());
     }
+  }
+
+  /** Returns whether a reply is a push message that does not answer the command. */
+  private static boolean isUnrelatedPush(Reply reply, String command) {
+    return reply.type() == '>'
+        && (reply.items().isEmpty() || !reply.items().getFirst().text().equals(command));
   }
 
   private static String name(List<String> command, int words) {
@@ -131,9 +139,9 @@ public final class ShellSession {
         .toLowerCase(Locale.ROOT);
   }
 
-  private void print(ShellReply reply) {
+  private void print(Reply reply) {
     hasFailed |= reply.isError();
-    print(isRaw ? reply.raw() : reply.formatted());
+    print(isRaw ? ReplyFormat.raw(reply) : ReplyFormat.formatted(reply));
     print("\n");
   }
 

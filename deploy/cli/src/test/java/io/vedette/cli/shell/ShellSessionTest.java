@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.client.Address;
+import io.vedette.client.ReplyDecoder;
 import io.vedette.client.RespClient;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -63,6 +64,13 @@ class ShellSessionTest {
       throws IOException {
     assertThat(run("any", reply, false)).isEqualTo(onTerminal + "\n");
     assertThat(run("any", reply, true)).isEqualTo(inPipe + "\n");
+  }
+
+  @Test
+  void printsTheDeepestReply() throws IOException {
+    String reply = "*1 ".repeat(ReplyDecoder.MAX_DEPTH) + "+a";
+    assertThat(run("any", reply, false)).isEqualTo("1) ".repeat(ReplyDecoder.MAX_DEPTH) + "a\n");
+    assertThat(run("any", reply, true)).isEqualTo("a\n");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.vedette.sentinel.redis.core;
 
+import io.vedette.client.Reply;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.logging.LogLevel;
@@ -87,12 +88,11 @@ public final class FailoverWarmup {
     }
   }
 
-  private RedisReply reply(int port, List<String> words) {
+  private Reply reply(int port, List<String> words) {
     return switch (words.getFirst()) {
       case "PING" -> line("PONG");
       case "INFO" -> line(dataset(port) + role(port));
-      case "SENTINEL" ->
-          new RedisReply('*', null, List.of(line("1"), line(words.get(5)), line(words.get(4))));
+      case "SENTINEL" -> new Reply.Many(List.of(line("1"), line(words.get(5)), line(words.get(4))));
       case "SLAVEOF" -> {
         leaders.compute(port, (_, _) -> words.get(1).equals(HOST) ? words.get(2) : null);
         yield line("QUEUED");
@@ -116,7 +116,7 @@ public final class FailoverWarmup {
         : "role:master\nslave0:port=2,ip=" + HOST + "\nslave1:port=3,ip=" + HOST;
   }
 
-  private static RedisReply line(String text) {
-    return new RedisReply('+', text, List.of());
+  private static Reply line(String text) {
+    return new Reply.Text(text);
   }
 }

@@ -1,5 +1,6 @@
 package io.vedette.sentinel.redis.core;
 
+import io.vedette.client.Reply;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,10 +84,10 @@ final class HelloVerifier {
     }
   }
 
-  private static Endpoint addressIn(RedisReply reply) {
-    List<RedisReply> items = reply.items();
-    return items.size() == 2
-        ? ReplicationStatus.endpoint(items.get(0).text(), items.get(1).text())
+  private static Endpoint addressIn(Reply reply) {
+    List<Reply> items = reply.items();
+    return items.size() == 2 && items.get(0) instanceof Reply.Text(String host)
+        ? ReplicationStatus.endpoint(host, items.get(1).text())
         : null;
   }
 

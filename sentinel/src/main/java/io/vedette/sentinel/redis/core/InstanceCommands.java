@@ -1,5 +1,7 @@
 package io.vedette.sentinel.redis.core;
 
+import io.vedette.client.Reply;
+import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.function.Consumer;
 
@@ -34,8 +36,8 @@ final class InstanceCommands {
     context.send(
         server.link,
         reply -> {
-          if (!reply.isError() && reply.text() != null) {
-            listener.onInfo(server, reply.text(), lastRequestMs);
+          if (reply instanceof Reply.Text(String info)) {
+            listener.onInfo(server, info, lastRequestMs);
           }
           done.run();
         },
@@ -48,7 +50,7 @@ final class InstanceCommands {
    * @param leader the new master; null to promote this server
    * @param done receives the reply to the transaction
    */
-  void sendReplicaOf(RedisInstance server, Endpoint leader, Consumer<RedisReply> done) {
+  void sendReplicaOf(RedisInstance server, Endpoint leader, Consumer<Reply> done) {
     send(server, "MULTI");
     if (leader == null) {
       send(server, "SLAVEOF", "NO", "ONE");
@@ -63,12 +65,12 @@ final class InstanceCommands {
   }
 
   /** Disconnects a master's replicas and blocks all its clients, so that no resync can start. */
-  void suspendReplication(RedisInstance server, long ms, Consumer<RedisReply> done) {
+  void suspendReplication(RedisInstance server, long ms, Consumer<Reply> done) {
     send(server, "CLIENT", "KILL", "TYPE", "slave");
     context.send(server.link, done, name("CLIENT"), "PAUSE", Long.toString(ms));
   }
 
-  void pauseWrites(RedisInstance server, long ms, Consumer<RedisReply> done) {
+  void pauseWrites(RedisInstance server, long ms, Consumer<Reply> done) {
     context.send(server.link, done, name("CLIENT"), "PAUSE", Long.toString(ms), "WRITE");
   }
 
@@ -119,21 +121,26 @@ final class InstanceCommands {
         instance instanceof PeerSentinel ? "PING" : name("PING"));
   }
 
-  private void answered(Instance instance, RedisReply reply) {
+  /** Compares only the prefix, as Redis Sentinel does, so an error needs no message. */
+  private static boolean hasPrefix(Reply reply, ErrorCode code) {
+    return reply.text().startsWith(code.prefix());
+  }
+
+  private void answered(Instance instance, Reply reply) {
     InstanceLink link = instance.link;
     link.onPingAnswered(context.nowMs);
     link.roundTripMs = context.nowMs - link.pingedMs;
-    boolean isLoading = reply.beginsWith("LOADING");
-    if (reply.beginsWith("PONG") || isLoading || reply.beginsWith("MASTERDOWN")) {
+    boolean isLoading = hasPrefix(reply, ErrorCode.LOADING);
+    if (reply.text().startsWith("PONG") || isLoading || hasPrefix(reply, ErrorCode.MASTERDOWN)) {
       link.markAuthenticated();
       link.lastOkPingReplyMs = context.nowMs;
       link.unansweredMs = -1;
       if (instance instanceof RedisInstance server && !isLoading) {
         server.rebootedMs = -1;
       }
-    } else if (reply.beginsWith("NOAUTH")) {
+    } else if (hasPrefix(reply, ErrorCode.NOAUTH)) {
       link.markAuthFailed();
-    } else if (reply.beginsWith("BUSY")
+    } else if (hasPrefix(reply, ErrorCode.BUSY)
         && instance.isDown()
         && instance instanceof RedisInstance server) {
       send(server, "SCRIPT", "KILL");

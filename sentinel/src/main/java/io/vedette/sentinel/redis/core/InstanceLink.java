@@ -1,5 +1,6 @@
 package io.vedette.sentinel.redis.core;
 
+import io.vedette.client.Reply;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
@@ -11,7 +12,7 @@ final class InstanceLink {
 
   final long id;
   private final long createdAtMs;
-  final Deque<Consumer<RedisReply>> awaited = new ArrayDeque<>();
+  final Deque<Consumer<Reply>> awaited = new ArrayDeque<>();
   private boolean open;
   private int openings;
   private boolean lost;

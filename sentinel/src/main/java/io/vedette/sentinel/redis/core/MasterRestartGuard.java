@@ -1,5 +1,7 @@
 package io.vedette.sentinel.redis.core;
 
+import io.vedette.client.Reply;
+
 /**
  * Keeps a master that restarted with less data than a replica from overwriting that replica before
  * a failover promotes it.
@@ -103,7 +105,7 @@ final class MasterRestartGuard {
     }
   }
 
-  private void onPauseReply(RedisReply reply) {
+  private void onPauseReply(Reply reply) {
     pauseDueMs = context.nowMs + PAUSE_MS / 2;
     if (reply.isError() && isHolding && !isPauseFailureReported) {
       isPauseFailureReported = true;

@@ -1,5 +1,7 @@
 package io.vedette.sentinel.redis.core;
 
+import io.vedette.client.Reply;
+
 /**
  * Keeps a manual failover of a running master from losing acknowledged writes.
  *
@@ -84,7 +86,7 @@ final class PlannedHandover {
     commands.requestInfo(former, () -> next.confirmedMs = context.nowMs);
   }
 
-  private void recordRefusal(RedisReply reply) {
+  private void recordRefusal(Reply reply) {
     if (reply.isError()) {
       refusal = reply.text();
     }

@@ -1,5 +1,6 @@
 package io.vedette.sentinel.redis.core;
 
+import io.vedette.client.Reply;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -81,17 +82,16 @@ final class RedisElection {
         epoch >= 0 ? context.id : NO_VOTE);
   }
 
-  private void take(PeerSentinel peer, long epoch, RedisReply reply) {
+  private void take(PeerSentinel peer, long epoch, Reply reply) {
     if (reply.items().size() != 3) {
       return;
     }
-    peer.reportsMasterDown = reply.number(0) == 1;
+    peer.reportsMasterDown = number(reply.items().get(0)) == 1;
     peer.answeredEpoch = Math.max(peer.answeredEpoch, epoch);
     peer.reportedMs = context.nowMs;
-    String leader = reply.items().get(1).text();
-    if (leader != null && !leader.equals(NO_VOTE)) {
+    if (reply.items().get(1) instanceof Reply.Text(String leader) && !leader.equals(NO_VOTE)) {
       peer.leader = leader;
-      peer.leaderEpoch = reply.number(2);
+      peer.leaderEpoch = number(reply.items().get(2));
     }
   }
 
@@ -148,5 +148,14 @@ final class RedisElection {
     context.save();
     context.warn(master, "+vote-for-leader", candidate + " " + epoch);
     return true;
+  }
+
+  /** Returns 0 if the element is not numeric. */
+  private static long number(Reply element) {
+    try {
+      return Long.parseLong(element.text());
+    } catch (NumberFormatException _) {
+      return 0;
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.vedette.sentinel.redis.core;
 
+import io.vedette.client.Reply;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.sentinel.monitor.Tilt;
@@ -110,7 +111,7 @@ public final class RedisSentinelCore {
     }
   }
 
-  public void onReply(long link, RedisReply reply, long nowMs) {
+  public void onReply(long link, Reply reply, long nowMs) {
     at(nowMs);
     MasterMonitor masterMonitor = byLink.get(link);
     if (masterMonitor != null) {

@@ -1,5 +1,6 @@
 package io.vedette.sentinel.redis.core;
 
+import io.vedette.client.Reply;
 import io.vedette.protocol.topology.Endpoint;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -129,7 +130,7 @@ final class SentinelContext {
   }
 
   /** Sends a command, unless the connection is closed or has too many pending replies. */
-  void send(InstanceLink link, Consumer<RedisReply> answer, String... words) {
+  void send(InstanceLink link, Consumer<Reply> answer, String... words) {
     if (link.isOpen() && link.awaited.size() < InstanceLink.MAX_AWAITED) {
       link.awaited.add(answer);
       effects.add(new RedisSentinelEffect.Send(link.id, link.openings(), List.of(words)));

@@ -1,5 +1,6 @@
 package io.vedette.sentinel.redis.core;
 
+import io.vedette.client.ReplyDecoder;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.logging.LogLevel;
@@ -493,7 +494,10 @@ final class RedisSimulation {
             return;
           }
           byte[] reply = reply(command.words());
-          deliver(() -> owner.watch.onReply(order.link(), RedisReply.read(reply, 0), nowMs));
+          deliver(
+              () ->
+                  owner.watch.onReply(
+                      order.link(), ReplyDecoder.parse(reply, 0, reply.length), nowMs));
         }
         received.remove();
       }

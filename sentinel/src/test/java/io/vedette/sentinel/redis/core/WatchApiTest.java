@@ -2,6 +2,7 @@ package io.vedette.sentinel.redis.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.client.Reply;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.logging.LogLevel;
 import java.nio.charset.StandardCharsets;
@@ -129,7 +130,7 @@ class WatchApiTest {
   void reconnectsAfterAnAuthenticationError() {
     ask("monitor m 127.0.0.1 6379 1");
     watch.onConnected(1, "127.0.0.1", 0);
-    RedisReply refusal = new RedisReply('-', "NOAUTH Authentication required.", List.of());
+    Reply refusal = new Reply.Failure("NOAUTH Authentication required.");
     watch.onReply(1, refusal, 0); // INFO
     watch.onReply(1, refusal, 0); // PING
     assertThat(ask("master m")).contains("master,disconnected");

@@ -1,6 +1,7 @@
 package io.vedette.tests.process.memory;
 
 import io.vedette.client.Address;
+import io.vedette.client.ReplyDecoder;
 import io.vedette.client.RespClient;
 import io.vedette.tests.process.Servers;
 import java.io.IOException;
@@ -216,7 +217,7 @@ enum LargeOperation {
 
   /** Returns the sum of a reply's integers and string lengths. A status counts as 1. */
   private static long skipReply(RespClient client) throws IOException {
-    String line = client.readLine();
+    String line = ReplyDecoder.readLine(client.input());
     char type = line.charAt(0);
     if (type == '-') {
       throw new IOException(line);
