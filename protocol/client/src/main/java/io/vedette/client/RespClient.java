@@ -118,6 +118,14 @@ public final class RespClient implements Closeable {
     }
   }
 
+  /** Sends one command on a connection of its own, and returns the reply. */
+  public static Reply callOnce(Address at, int timeoutMs, ClientAccess access, String... command)
+      throws IOException {
+    try (RespClient client = connect(at, timeoutMs, access)) {
+      return client.call(command);
+    }
+  }
+
   private void logIn(List<ClientAccess.Login> logins) throws IOException {
     String refusal = "";
     for (ClientAccess.Login login : logins) {

@@ -4,27 +4,22 @@ import io.vedette.backup.cut.SourceCluster;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
-import io.vedette.client.RespClient;
 import io.vedette.cluster.view.ClusterInventory;
+import io.vedette.cluster.view.SentinelCaller;
 import io.vedette.protocol.topology.DatabaseCheck;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Asks a cluster's sentinels for what a backup needs to know. */
 final class SentinelSource implements SourceCluster {
-  private static final int TIMEOUT_MS = 2_000;
-
   private final ClientAccess access;
-  private final List<Address> sentinels;
+  private final SentinelCaller sentinels;
   private final DatabaseCheck database;
 
   SentinelSource(ClusterInventory inventory) throws IOException {
     this.access = inventory.access();
-    this.sentinels = new ArrayList<>(inventory.sentinels());
+    this.sentinels = new SentinelCaller(inventory.sentinels(), access);
     Reply id = ask("SENTINEL", "TOPOLOGY").fields().get("checked-database-id");
     this.database = id == null ? DatabaseCheck.NONE : new DatabaseCheck(Long.parseLong(id.text()));
   }
@@ -64,15 +59,8 @@ final class SentinelSource implements SourceCluster {
 
   /** Asks the sentinels in turn, because one that is cut off keeps an old topology. */
   private Reply ask(String... command) throws IOException {
-    IOException failure = new IOException("no sentinel is known");
-    for (int i = 0; i < sentinels.size(); i++) {
-      Collections.rotate(sentinels, -1);
-      try (RespClient client = RespClient.connect(sentinels.getLast(), TIMEOUT_MS, access)) {
-        return client.call(command);
-      } catch (IOException e) {
-        failure = new IOException("cannot reach a sentinel: " + e.getMessage(), e);
-      }
-    }
-    throw failure;
+    Reply reply = sentinels.callInTurn(command);
+    sentinels.rotate();
+    return reply;
   }
 }

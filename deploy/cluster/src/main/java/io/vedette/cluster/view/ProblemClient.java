@@ -120,8 +120,9 @@ public final class ProblemClient {
   }
 
   private static Optional<List<Problem>> ask(Address sentinel, ClientAccess access) {
-    try (RespClient client = RespClient.connect(sentinel, TIMEOUT_MS, access)) {
-      return client.call("SENTINEL", "PROBLEMS") instanceof Reply.Many list
+    try {
+      Reply reply = RespClient.callOnce(sentinel, TIMEOUT_MS, access, "SENTINEL", "PROBLEMS");
+      return reply instanceof Reply.Many list
           ? Optional.of(HealthReplies.problems(list))
           : Optional.empty();
     } catch (IOException _) {

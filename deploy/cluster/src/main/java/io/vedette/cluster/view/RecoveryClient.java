@@ -119,8 +119,8 @@ public record RecoveryClient(
   }
 
   private Reply call(Address sentinel, String... command) {
-    try (RespClient client = RespClient.connect(sentinel, TIMEOUT_MS, inventory.access())) {
-      return client.call(command);
+    try {
+      return RespClient.callOnce(sentinel, TIMEOUT_MS, inventory.access(), command);
     } catch (IOException e) {
       throw new ClusterException(
           "cannot reach the sentinel at " + sentinel + ": " + e.getMessage(), e);

@@ -10,6 +10,7 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Timeout;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.function.Consumer;
  * Sends commands to one sentinel, and changes to the next when it fails. It waits for sentinels
  * that stall, but fails immediately if all reject the connection. Blocking and not thread-safe.
  */
-final class SentinelCaller {
+public final class SentinelCaller {
   private static final int QUERY_TIMEOUT_MS = 2_000;
   private static final int MAX_REQUEST_TIMEOUT_MS = 30_000;
 
@@ -29,6 +30,11 @@ final class SentinelCaller {
   private final Timeout timeout;
   private final Consumer<String> progress;
 
+  /** Creates a caller that does not wait for stalled sentinels. */
+  public SentinelCaller(List<Address> sentinels, ClientAccess access) {
+    this(sentinels, access, Timeout.atMost(Duration.ZERO), _ -> {});
+  }
+
   SentinelCaller(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
     this(inventory.sentinels(), inventory.access(), timeout, progress);
   }
@@ -36,7 +42,7 @@ final class SentinelCaller {
   /**
    * @param timeout how long all sentinels may be silent
    */
-  SentinelCaller(
+  private SentinelCaller(
       List<Address> sentinels, ClientAccess access, Timeout timeout, Consumer<String> progress) {
     this.sentinels = new ArrayList<>(sentinels);
     this.access = access;
@@ -49,7 +55,7 @@ final class SentinelCaller {
   }
 
   /** Changes to the next sentinel. */
-  void rotate() {
+  public void rotate() {
     Collections.rotate(sentinels, -1);
   }
 
@@ -92,24 +98,37 @@ final class SentinelCaller {
   Reply call(String... command) {
     long startMs = nowMs();
     for (int round = 0; ; round++) {
-      String failure = "no sentinel is known";
-      boolean isStalled = false;
-      for (int i = 0; i < count(); i++) {
-        try {
-          return send(QUERY_TIMEOUT_MS, command);
-        } catch (IOException e) {
-          failure = sentinels.getFirst() + ": " + e.getMessage();
-          isStalled |= e instanceof SocketTimeoutException;
-          rotate();
+      try {
+        return callInTurn(command);
+      } catch (IOException e) {
+        if (!(e.getCause() instanceof SocketTimeoutException) || timeout.hasExpiredSince(startMs)) {
+          throw new ClusterException(e.getMessage());
         }
-      }
-      if (!isStalled || timeout.hasExpiredSince(startMs)) {
-        throw new ClusterException("cannot reach a sentinel: " + failure);
       }
       if (round == 0) {
         progress.accept("waiting for a sentinel to respond");
       }
     }
+  }
+
+  /**
+   * Tries each sentinel once, and returns the first reply.
+   *
+   * @throws IOException if none replies; its cause is the timeout of a stalled sentinel, if any
+   */
+  public Reply callInTurn(String... command) throws IOException {
+    String failure = "no sentinel is known";
+    IOException stall = null;
+    for (int i = 0; i < count(); i++) {
+      try {
+        return send(QUERY_TIMEOUT_MS, command);
+      } catch (IOException e) {
+        failure = sentinels.getFirst() + ": " + e.getMessage();
+        stall = e instanceof SocketTimeoutException ? e : stall;
+        rotate();
+      }
+    }
+    throw new IOException("cannot reach a sentinel: " + failure, stall);
   }
 
   private Reply send(int replyTimeoutMs, String... command) throws IOException {

@@ -44,12 +44,6 @@ final class SentinelRequests {
     this.asked = new ArrayList<>(inventory.members(ProcessRole.SENTINEL));
   }
 
-  private Reply call(Address sentinel, String... command) throws IOException {
-    try (RespClient client = RespClient.connect(sentinel, TIMEOUT_MS, access)) {
-      return client.call(command);
-    }
-  }
-
   /** Returns the reports of the sentinels that answer, the newest topology first. */
   List<SentinelReport> reports() {
     List<SentinelReport> answers =
@@ -125,7 +119,8 @@ final class SentinelRequests {
   /** Returns null if the sentinel has accepted the request, or may have. */
   private Refusal send(Address sentinel, String... command) {
     try {
-      return call(sentinel, command) instanceof Reply.Failure failure ? failure.refusal() : null;
+      Reply reply = RespClient.callOnce(sentinel, TIMEOUT_MS, access, command);
+      return reply instanceof Reply.Failure failure ? failure.refusal() : null;
     } catch (IOException _) {
       return null;
     }

@@ -36,7 +36,7 @@ public final class SiteClient {
 
   /** Creates a client that tries each sentinel once. */
   public SiteClient(List<Address> sentinels, ClientAccess access) {
-    this.sentinels = new SentinelCaller(sentinels, access, Timeout.atMost(Duration.ZERO), _ -> {});
+    this.sentinels = new SentinelCaller(sentinels, access);
   }
 
   /**
