@@ -194,10 +194,14 @@ public final class SentinelCore {
     return effects(nowMs);
   }
 
-  /** Exits if an earlier release keeps running the cluster at an obsolete feature level. */
+  /**
+   * Exits if an earlier release keeps running the cluster at an obsolete feature level. After a
+   * stall, the raise may be among the queued messages.
+   */
   private void checkLevel(Endpoint sender, long nowMs) {
     Topology known = knownTopology();
     if (known.hasObsoleteLevel()
+        && !tilt.isActive()
         && monitor.releases().isOlderThan(FeatureLevel.SUPPORTED, sender)) {
       levelGuard
           .onMessage("the process at " + sender, known.featureLevel(), nowMs)
@@ -591,7 +595,7 @@ public final class SentinelCore {
               reconciler.requestHandover(
                   move.shard().name(), Optional.of(move.to()), "rebalancing of masters", nowMs);
             });
-    if (slotRebalancer.isDue(isBusy, nowMs)) {
+    if (slotRebalancer.checkDue(isBusy, nowMs)) {
       Optional<Refusal> refusal =
           reconciler
               .reshardRequests()

@@ -22,7 +22,11 @@ public final class CpuAffinity {
   private final MemorySegment one = newSet();
   private int at = ANYWHERE;
 
-  private CpuAffinity() {}
+  /** Links the functions now, because the thread that will call them must not pause. */
+  private CpuAffinity() {
+    Libc.schedGetcpu();
+    Libc.schedSetaffinity(CALLING_THREAD, SET_BYTES, all);
+  }
 
   private static MemorySegment newSet() {
     return Arena.ofAuto().allocate(SET_BYTES, Long.BYTES);
