@@ -9,11 +9,11 @@ import io.vedette.node.process.RunningCopies;
 import io.vedette.node.process.ShardCopyLauncher;
 import io.vedette.node.process.StandaloneCopy;
 import io.vedette.node.settings.ServerDirectives;
-import io.vedette.node.subsystem.client.ClientDirectives;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.shutdown.ShutdownRequest;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.transport.ConnectionDirectives;
 import io.vedette.transport.CpuList;
 import io.vedette.transport.FileDescriptorBudget;
 import io.vedette.transport.Transport;
@@ -67,7 +67,7 @@ public final class Vedette implements AutoCloseable {
     this.loops =
         new EventLoops(
             Transport.NIO,
-            config.get(ClientDirectives.IO_THREADS),
+            config.get(ConnectionDirectives.IO_THREADS),
             config.get(CpuList.SERVER_CPULIST));
     try {
       copy.complete(

@@ -8,6 +8,7 @@ import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.process.CpuQuota;
 import io.vedette.runtime.process.MemberContext;
 import io.vedette.sentinel.api.SentinelControl;
@@ -50,9 +51,7 @@ final class ProblemCollector {
 
   private NodeStatsCache cacheOf(String subject) {
     return new NodeStatsCache(
-        peer -> wire.queries().ask(peer, subject, ""),
-        SentinelGuardian::monotonicMs,
-        REPLY_TIMEOUT_MS);
+        peer -> wire.queries().ask(peer, subject, ""), MonotonicClock::nowMs, REPLY_TIMEOUT_MS);
   }
 
   CompletableFuture<List<Problem>> collect(SentinelViews views) {

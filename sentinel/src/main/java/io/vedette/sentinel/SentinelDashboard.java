@@ -12,6 +12,7 @@ import io.vedette.http.dashboard.DashboardSource;
 import io.vedette.http.dashboard.DashboardViewer;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SiteStatus;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.json.Json;
 import io.vedette.sentinel.api.SentinelControl;
 import io.vedette.sentinel.api.SizeSettings;
@@ -59,7 +60,7 @@ final class SentinelDashboard implements DashboardSource {
 
   private static NodeStatsCache asking(String subject, PeerQueries queries) {
     return new NodeStatsCache(
-        node -> queries.ask(node, subject, ""), SentinelGuardian::monotonicMs, STATS_TIMEOUT_MS);
+        node -> queries.ask(node, subject, ""), MonotonicClock::nowMs, STATS_TIMEOUT_MS);
   }
 
   /** Serves the dashboard, and answers the queries of other processes that serve it. */
@@ -138,7 +139,7 @@ final class SentinelDashboard implements DashboardSource {
     SiteStatus site = control.siteStatus();
     json.put("site", site.isInUse() ? site.summary() : "");
     json.put("use", known);
-    json.put("service", service.toJson(SentinelGuardian.monotonicMs()));
+    json.put("service", service.toJson(MonotonicClock.nowMs()));
     json.put("marks", history.marksSince(System.currentTimeMillis() - ServiceHistory.SPAN_MS));
     json.put("events", history.events());
     json.put("failovers", history.latest().stream().map(SentinelDashboard::failover).toList());

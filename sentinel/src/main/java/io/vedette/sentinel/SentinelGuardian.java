@@ -26,6 +26,7 @@ import io.vedette.http.WebRoutes;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.process.BackgroundThreads;
 import io.vedette.sentinel.api.ApiIdentity;
 import io.vedette.sentinel.api.SentinelControl;
@@ -47,7 +48,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.slf4j.LoggerFactory;
@@ -119,7 +119,7 @@ final class SentinelGuardian {
                   SentinelActor.create(
                       config,
                       RandomGenerator.getDefault(),
-                      SentinelGuardian::monotonicMs,
+                      MonotonicClock::nowMs,
                       self -> guardian.world(system, self)),
                   ControlPlane.SENTINEL_ACTOR,
                   // Runs on the control transport's thread, so health checks need no thread hop.
@@ -144,12 +144,9 @@ final class SentinelGuardian {
     if (message instanceof Announce heartbeat
         && heartbeat.role() == Role.PROXY
         && heartbeat.database().equals(config.database())) {
-      service.onReport(heartbeat.incarnation(), heartbeat.notices().service(), monotonicMs());
+      service.onReport(
+          heartbeat.incarnation(), heartbeat.notices().service(), MonotonicClock.nowMs());
     }
-  }
-
-  static long monotonicMs() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
   private SentinelActor.World world(
@@ -182,12 +179,7 @@ final class SentinelGuardian {
             defaultUser.database());
     SentinelPort port =
         new SentinelPort(
-            loop,
-            transport,
-            identity(),
-            control,
-            SentinelGuardian::monotonicMs,
-            System::currentTimeMillis);
+            loop, transport, identity(), control, MonotonicClock::nowMs, System::currentTimeMillis);
     port.replicateUsers(wire.users());
     port.followSettings(wire.settings());
     defaultUser.connect(port);
@@ -295,7 +287,10 @@ final class SentinelGuardian {
               return SentinelRoutes.look(
                   control,
                   views ->
-                      check.refusal(views, member, monotonicMs()).map(Refusal::reason).orElse(""));
+                      check
+                          .refusal(views, member, MonotonicClock.nowMs())
+                          .map(Refusal::reason)
+                          .orElse(""));
             });
     wire.queries()
         .answer(
@@ -305,7 +300,7 @@ final class SentinelGuardian {
               return SentinelRoutes.look(
                   control,
                   _ -> {
-                    check.renewGrant(member, monotonicMs());
+                    check.renewGrant(member, MonotonicClock.nowMs());
                     return "";
                   });
             });
@@ -352,7 +347,7 @@ final class SentinelGuardian {
   }
 
   private List<String> hosts() {
-    return settings.get(SentinelSettings.BIND);
+    return settings.get(ControlDirectives.BIND);
   }
 
   private Behavior<Void> sentinelEnded(ActorSystem<?> system) {

@@ -15,6 +15,7 @@ import io.vedette.control.LoopDispatchers;
 import io.vedette.control.SharedConfiguration;
 import io.vedette.control.ShutdownGate;
 import io.vedette.control.state.LwwStore;
+import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.SentinelDirectory;
@@ -99,7 +100,7 @@ public final class SentinelProcess {
     defaultUser.follow(wire, config.sentinels());
     SharedConfiguration.registerQuery(wire.queries(), config.control().host(), settings.file());
     wire.awaitDatabaseId();
-    wire.listen(settings.get(SentinelSettings.BIND));
+    wire.listen(settings.get(ControlDirectives.BIND));
     wire.users().join(() -> wire.recipients(sentinels), LwwStore.in(directory.file("users")));
     wire.settings().join(() -> wire.recipients(sentinels), LwwStore.in(directory.file("settings")));
     WebUsers users = WebUsers.withPassword(settings.get(LoginDirectives.REQUIREPASS));

@@ -43,10 +43,9 @@ import java.util.TreeMap;
 /** A sentinel's configuration, parsed from its configuration file and command line. */
 public final class SentinelSettings {
   static final Directive<String> NAME = Directive.text("name", "");
-  static final Directive<String> DATABASE = Directive.text("database", "vedette");
-  static final Directive<List<String>> BIND = Directive.texts("bind", "127.0.0.1");
   static final Directive<String> ANNOUNCE_IP = Directive.text("announce-ip", "");
-  static final Directive<Integer> PORT = Directive.integer("port", 26_379, 0, 65_535);
+  static final Directive<Integer> PORT =
+      Directive.integer("port", ConnectionDirectives.DEFAULT_SENTINEL_PORT, 0, 65_535);
   static final Directive<Integer> CONTROL_PORT = Directive.integer("control-port", 0, 0, 65_535);
   static final Directive<List<String>> SENTINELS = Directive.texts("sentinels");
   static final Directive<Integer> QUORUM = Directive.integer("quorum", 2, 1, 1_000);
@@ -82,8 +81,8 @@ public final class SentinelSettings {
   public static final Directives DIRECTIVES =
       TlsDirectives.with(
           NAME,
-          DATABASE,
-          BIND,
+          ControlDirectives.DATABASE,
+          ControlDirectives.BIND,
           ANNOUNCE_IP,
           ExternalDirectives.SENTINEL.host(),
           ExternalDirectives.SENTINEL.port(),
@@ -192,7 +191,7 @@ public final class SentinelSettings {
 
   /** Address under which other processes and clients reach this one. */
   private String host() throws ConfigException {
-    return BindAddress.reachable(get(BIND), get(ANNOUNCE_IP), ANNOUNCE_IP.name());
+    return BindAddress.reachable(get(ControlDirectives.BIND), get(ANNOUNCE_IP), ANNOUNCE_IP.name());
   }
 
   private Endpoint control() throws ConfigException {
@@ -214,7 +213,7 @@ public final class SentinelSettings {
   /** Opens the HTTP port if one is configured. */
   void openHttpPort(WebUsers users, WebRoutes routes) throws IOException {
     Tls.Entry entry = get(PORT) == 0 ? Tls.Entry.TLS : Tls.Entry.EITHER;
-    WebPort.open(values, get(BIND), entry, users, routes);
+    WebPort.open(values, get(ControlDirectives.BIND), entry, users, routes);
   }
 
   /** Returns the authentication settings for control plane peers. */
@@ -222,8 +221,8 @@ public final class SentinelSettings {
     return PeerAuthentication.of(
             get(ControlDirectives.SECRET_FILE),
             get(ControlDirectives.OPEN),
-            get(DATABASE),
-            get(BIND))
+            get(ControlDirectives.DATABASE),
+            get(ControlDirectives.BIND))
         .prepareTls();
   }
 
@@ -237,7 +236,7 @@ public final class SentinelSettings {
 
   /** Returns the line that identifies the owner of the data directory. */
   String owner() {
-    return "sentinel " + get(NAME) + " of database " + get(DATABASE);
+    return "sentinel " + get(NAME) + " of database " + get(ControlDirectives.DATABASE);
   }
 
   /** Returns the values of all non-secret directives. */
@@ -266,7 +265,7 @@ public final class SentinelSettings {
     try {
       return new SentinelConfig(
           get(NAME),
-          get(DATABASE),
+          get(ControlDirectives.DATABASE),
           id,
           incarnation,
           pid,

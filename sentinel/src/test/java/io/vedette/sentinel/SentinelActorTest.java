@@ -19,6 +19,7 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
@@ -139,13 +140,13 @@ class SentinelActorTest {
     kit =
         JournalTestKit.create(directory, ConfigFactory.parseString("akka.actor.provider = local"));
     world = new RecordingWorld();
-    startedMs = SentinelGuardian.monotonicMs();
+    startedMs = MonotonicClock.nowMs();
     sentinel =
         kit.spawn(
             SentinelActor.create(
                 config(sentinels),
                 new Random(1),
-                SentinelGuardian::monotonicMs,
+                MonotonicClock::nowMs,
                 self -> {
                   commands = self;
                   return world;
@@ -200,7 +201,7 @@ class SentinelActorTest {
     TestProbe<Optional<Endpoint>> client = kit.createTestProbe();
     commands.tell(new SentinelActor.GetMasterAddress("vedette", client.ref()));
     assertThat(client.receiveMessage(Duration.ofMinutes(2))).isEmpty();
-    assertThat(SentinelGuardian.monotonicMs() - startedMs).isGreaterThanOrEqualTo(Members.FRESH_MS);
+    assertThat(MonotonicClock.nowMs() - startedMs).isGreaterThanOrEqualTo(Members.FRESH_MS);
   }
 
   @Test

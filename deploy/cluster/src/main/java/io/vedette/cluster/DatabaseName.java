@@ -1,12 +1,14 @@
 package io.vedette.cluster;
 
+import io.vedette.control.wire.ControlDirectives;
 import java.util.regex.Pattern;
 
 /** The name of a cluster's database, which Sentinel clients use as the master's name. */
 public record DatabaseName(String text) {
   private static final Pattern VALID = Pattern.compile("(?!shard-\\d+$)\\p{Alnum}[\\w.:-]*");
 
-  public static final DatabaseName DEFAULT = new DatabaseName("vedette");
+  public static final DatabaseName DEFAULT =
+      new DatabaseName(ControlDirectives.DATABASE.defaultValue());
 
   public static final String HELP =
       "Name of a new database, which Sentinel clients use as the master's name (default: vedette).";

@@ -1,5 +1,6 @@
 package io.vedette.cluster;
 
+import io.vedette.runtime.MonotonicClock;
 import java.time.Duration;
 
 /** Limits a wait for processes, either to a fixed duration or for as long as they make progress. */
@@ -29,17 +30,12 @@ public record Timeout(Duration maximum, Duration quiet) {
    * #nowMs}.
    */
   public boolean hasExpiredSince(long startMs) {
-    long waitedMs = nowMs() - startMs;
+    long waitedMs = MonotonicClock.nowMs() - startMs;
     return hasExpired(waitedMs, waitedMs);
   }
 
   /** Returns the timeout for a {@code --timeout} option, which is null if it was not given. */
   public static Timeout ofSeconds(Integer seconds) {
     return seconds == null ? whileProgressing() : atMost(Duration.ofSeconds(seconds));
-  }
-
-  /** Returns the monotonic time for measuring waits. */
-  public static long nowMs() {
-    return System.nanoTime() / 1_000_000;
   }
 }

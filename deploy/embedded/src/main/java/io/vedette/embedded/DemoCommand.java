@@ -10,6 +10,7 @@ import io.vedette.cluster.local.PreviousCluster;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.FreePorts;
 import io.vedette.http.WebPort;
+import io.vedette.transport.ConnectionDirectives;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,7 +144,7 @@ public final class DemoCommand implements Callable<Integer> {
     ClusterLayout chosen =
         ClusterLayout.choose(
             options.withDefaults(defaults),
-            FreePorts.standardOrConfigured(ClusterLayout.DEFAULT_SENTINEL_PORT),
+            FreePorts.standardOrConfigured(ConnectionDirectives.DEFAULT_SENTINEL_PORT),
             ports,
             Optional.empty());
     List<ClusterMember> members = new ArrayList<>(chosen.members());

@@ -20,6 +20,7 @@ import io.vedette.cluster.view.CopyInfo;
 import io.vedette.cluster.view.NodeHandover;
 import io.vedette.cluster.view.ShardView;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.runtime.MonotonicClock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -310,13 +311,13 @@ public final class VedetteCluster implements AutoCloseable {
   }
 
   private <T> T poll(String failure, Supplier<Optional<T>> attempt) {
-    for (long startMs = Timeout.nowMs(); ; PollSleep.ms(POLL_MS)) {
+    for (long startMs = MonotonicClock.nowMs(); ; PollSleep.ms(POLL_MS)) {
       ClusterException.require(!resources.isEmpty(), "the cluster is closed");
       Optional<T> result = attempt.get();
       if (result.isPresent()) {
         return result.get();
       }
-      if (Timeout.nowMs() - startMs >= TIMEOUT.toMillis()) {
+      if (MonotonicClock.nowMs() - startMs >= TIMEOUT.toMillis()) {
         throw ClusterException.format(
             "%s after %d s:\n  %s",
             failure,

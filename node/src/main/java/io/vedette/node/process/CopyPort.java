@@ -1,5 +1,6 @@
 package io.vedette.node.process;
 
+import io.vedette.control.wire.ControlDirectives;
 import io.vedette.node.engine.socket.ShardPort;
 import io.vedette.transport.BindAddress;
 import io.vedette.transport.PortProbe;
@@ -38,7 +39,7 @@ final class CopyPort implements HostedCopy.Port {
   }
 
   private List<BindAddress> addresses() {
-    return BindAddress.parse(host.config().get(NodeDirectives.BIND));
+    return BindAddress.parse(host.config().get(ControlDirectives.BIND));
   }
 
   @Override

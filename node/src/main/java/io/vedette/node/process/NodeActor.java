@@ -35,6 +35,7 @@ import io.vedette.node.subsystem.control.endpoint.EndpointDirectory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.process.Watchdog;
 import java.io.IOException;
 import java.time.Duration;
@@ -46,7 +47,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -306,7 +306,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
   private void onAnnounceTick() throws IOException {
     // Aligned to the clock like heartbeats and ticks, so that processes on one host wake together.
     int intervalMs = topology.isNone() ? ANNOUNCE_AT_START_MS : ANNOUNCE_MS;
-    long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    long nowMs = MonotonicClock.nowMs();
     timers.startSingleTimer(
         Tick.ANNOUNCE,
         Duration.ofMillis(intervalMs - Math.floorMod(nowMs + TIMER_ROUNDING_MS, intervalMs)));

@@ -12,20 +12,20 @@ import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.runtime.service.ServiceDirectives;
+import io.vedette.transport.ConnectionDirectives;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Directives specific to a cluster node, such as its identity and the sentinels' addresses. */
 public final class NodeDirectives {
   static final Directive<String> NAME = Directive.text("name", "").immutable();
-  static final Directive<String> DATABASE = Directive.text("database", "vedette").immutable();
-  static final Directive<List<String>> BIND = Directive.texts("bind", "127.0.0.1").immutable();
   public static final Directive<String> DIR = Directive.text("dir", ".").immutable();
   static final Directive<Integer> PORT_BASE =
       Directive.integer("port-base", 0, 0, 65_535).immutable();
 
   /** With 0, the node's ports accept only TLS connections. Any other value has no effect. */
-  static final Directive<Integer> PORT = Directive.integer("port", 6379, 0, 65_535).immutable();
+  static final Directive<Integer> PORT =
+      Directive.integer("port", ConnectionDirectives.DEFAULT_PORT, 0, 65_535).immutable();
 
   static final Directive<Integer> CONTROL_PORT =
       Directive.integer("control-port", 0, 0, 65_535).immutable();
@@ -81,8 +81,8 @@ public final class NodeDirectives {
   private static List<Directive<?>> supported() {
     return List.of(
         NAME,
-        DATABASE,
-        BIND,
+        ControlDirectives.DATABASE,
+        ControlDirectives.BIND,
         PORT,
         DIR,
         ServiceDirectives.LOGLEVEL,
@@ -117,8 +117,8 @@ public final class NodeDirectives {
     return PeerAuthentication.of(
             config.get(ControlDirectives.SECRET_FILE),
             config.get(ControlDirectives.OPEN),
-            config.get(DATABASE),
-            config.get(BIND))
+            config.get(ControlDirectives.DATABASE),
+            config.get(ControlDirectives.BIND))
         .prepareTls();
   }
 

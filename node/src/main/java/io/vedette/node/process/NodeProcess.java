@@ -33,7 +33,6 @@ import io.vedette.node.engine.dispatch.ShardActor;
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.proxy.ProxyActor;
 import io.vedette.node.subsystem.acl.AccessDirectives;
-import io.vedette.node.subsystem.client.ClientDirectives;
 import io.vedette.node.subsystem.control.CopyControlMessage;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.control.HeartbeatResponders;
@@ -58,6 +57,7 @@ import io.vedette.runtime.process.Watchdog;
 import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.runtime.service.StartupLog;
 import io.vedette.transport.BindAddress;
+import io.vedette.transport.ConnectionDirectives;
 import io.vedette.transport.CpuList;
 import io.vedette.transport.FileDescriptorBudget;
 import io.vedette.transport.Transport;
@@ -128,7 +128,7 @@ public final class NodeProcess {
         .registerQuery(controlTransport.queries());
     StoredTopology stored = new StoredTopology(identity, LwwStore.in(directory.file("topology")));
     controlTransport.setDatabaseId(stored.ownerId());
-    controlTransport.listen(config.get(NodeDirectives.BIND));
+    controlTransport.listen(config.get(ControlDirectives.BIND));
     SharedConfiguration.registerQuery(controlTransport.queries(), identity.host(), line.file());
     controlTransport
         .users()
@@ -146,7 +146,7 @@ public final class NodeProcess {
     EventLoops loops =
         new EventLoops(
             Transport.best(),
-            config.get(ClientDirectives.IO_THREADS),
+            config.get(ConnectionDirectives.IO_THREADS),
             config.get(CpuList.SERVER_CPULIST));
     LoopDispatchers dispatchers = new LoopDispatchers(loops.all());
     GracefulShutdown end = new GracefulShutdown(new ProcessExit());
@@ -156,7 +156,7 @@ public final class NodeProcess {
     NodeHttpRoutes web =
         NodeHttpRoutes.open(
             config,
-            config.get(NodeDirectives.BIND),
+            config.get(ControlDirectives.BIND),
             config.get(NodeDirectives.PORT),
             threads,
             proxy.map(NodeProxy::port),
@@ -260,12 +260,12 @@ public final class NodeProcess {
   private static NodeIdentity identity(ConfigSet config) throws Exception {
     String host =
         BindAddress.reachable(
-            config.get(NodeDirectives.BIND),
+            config.get(ControlDirectives.BIND),
             config.get(NodeDirectives.ANNOUNCE),
             NodeDirectives.ANNOUNCE.name());
     return new NodeIdentity(
         new Endpoint(host, NodeDirectives.required(config, NodeDirectives.CONTROL_PORT)),
-        config.get(NodeDirectives.DATABASE),
+        config.get(ControlDirectives.DATABASE),
         NodeDirectives.required(config, NodeDirectives.NAME),
         new SecureRandom().nextLong(),
         host,

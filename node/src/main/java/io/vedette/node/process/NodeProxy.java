@@ -2,6 +2,7 @@ package io.vedette.node.process;
 
 import io.vedette.auth.login.LoginDirectives;
 import io.vedette.control.ExternalDirectives;
+import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.node.copy.DatabaseSettings;
@@ -9,7 +10,6 @@ import io.vedette.node.proxy.ProxyGuardian;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.config.ProxyDirectives;
 import io.vedette.node.proxy.socket.ProxyPort;
-import io.vedette.node.subsystem.client.ClientDirectives;
 import io.vedette.node.subsystem.control.NodeIdentity;
 import io.vedette.node.subsystem.keyspace.ValueDirectives;
 import io.vedette.node.subsystem.replication.ReplicationDirectives;
@@ -77,7 +77,7 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
         new ProxyConfig(
             node.name(),
             node.database(),
-            config.get(NodeDirectives.BIND),
+            config.get(ControlDirectives.BIND),
             node.host(),
             port,
             config.get(ProxyDirectives.REPLICA_PORT),
@@ -90,7 +90,7 @@ record NodeProxy(ProxyConfig config, ProxyPort port) {
             admission::isMember,
             config.get(ValueDirectives.DATABASES),
             config.get(LoginDirectives.MAXCLIENTS),
-            config.get(ClientDirectives.TIMEOUT),
+            config.get(ConnectionDirectives.TIMEOUT),
             config.get(ConnectionDirectives.TCP_BACKLOG),
             config.get(ProxyDirectives.PARK_TIMEOUT),
             config.get(ProxyDirectives.PARK_BYTES),

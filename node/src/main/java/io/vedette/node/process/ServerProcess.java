@@ -5,7 +5,6 @@ import io.vedette.http.WebDirectives;
 import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.engine.loop.EventLoops;
 import io.vedette.node.settings.ServerDirectives;
-import io.vedette.node.subsystem.client.ClientDirectives;
 import io.vedette.node.subsystem.memory.MemorySubsystem;
 import io.vedette.node.subsystem.shutdown.ShutdownDirectives;
 import io.vedette.node.subsystem.snapshot.SavePoints;
@@ -18,6 +17,7 @@ import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.logging.ServerLog;
 import io.vedette.runtime.process.MemberContext;
 import io.vedette.runtime.process.Watchdog;
+import io.vedette.transport.ConnectionDirectives;
 import io.vedette.transport.CpuList;
 import io.vedette.transport.FileDescriptorBudget;
 import io.vedette.transport.Transport;
@@ -77,7 +77,7 @@ public final class ServerProcess {
     EventLoops loops =
         new EventLoops(
             Transport.best(),
-            config.get(ClientDirectives.IO_THREADS),
+            config.get(ConnectionDirectives.IO_THREADS),
             config.get(CpuList.SERVER_CPULIST));
     GracefulShutdown gracefulShutdown = new GracefulShutdown(new ProcessExit());
     Optional<ConfigFile> file = line.file().map(ConfigFile::new);

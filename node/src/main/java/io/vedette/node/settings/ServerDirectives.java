@@ -8,6 +8,7 @@ import io.vedette.runtime.config.DirectiveType;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.runtime.service.ServiceDirectives;
 import io.vedette.store.command.CommandRename;
+import io.vedette.transport.ConnectionDirectives;
 import io.vedette.transport.tls.TlsDirectives;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +35,8 @@ public final class ServerDirectives {
   public static final Directive<List<String>> BIND = Directive.texts("bind", "*", "-::*");
 
   /** 0 disables the plain TCP port. */
-  public static final Directive<Integer> PORT = Directive.integer("port", 6379, 0, 65_535);
+  public static final Directive<Integer> PORT =
+      Directive.integer("port", ConnectionDirectives.DEFAULT_PORT, 0, 65_535);
 
   /** Empty for no Unix domain socket. */
   public static final Directive<String> UNIXSOCKET = Directive.text("unixsocket", "").immutable();

@@ -5,8 +5,16 @@ import io.vedette.runtime.config.Directive;
 
 /** The socket options and request limits of client ports, which all kinds of process share. */
 public final class ConnectionDirectives {
+  public static final int DEFAULT_PORT = 6379;
+  public static final int DEFAULT_SENTINEL_PORT = 26_379;
+  public static final int DEFAULT_DATABASES = 16;
+
   private static final long MIN_LIMIT_BYTES = 1024 * 1024;
 
+  public static final Directive<Integer> IO_THREADS =
+      Directive.integer("io-threads", 1, 1, 128).immutable();
+  public static final Directive<Integer> TIMEOUT =
+      Directive.integer("timeout", 0, 0, Integer.MAX_VALUE);
   public static final Directive<Integer> TCP_BACKLOG =
       Directive.integer("tcp-backlog", 511, 0, Integer.MAX_VALUE).immutable();
 

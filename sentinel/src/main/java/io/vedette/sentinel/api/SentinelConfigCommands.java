@@ -1,5 +1,6 @@
 package io.vedette.sentinel.api;
 
+import io.vedette.auth.login.LoginDirectives;
 import io.vedette.client.ReplyDecoder;
 import io.vedette.control.BackupQueries;
 import io.vedette.protocol.resp.CommandText;
@@ -11,8 +12,11 @@ import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SettingOverrides;
+import io.vedette.runtime.config.Directive;
+import io.vedette.runtime.config.Directives;
 import io.vedette.sentinel.backup.BackupConfig;
 import io.vedette.sentinel.view.SentinelViews;
+import io.vedette.transport.ConnectionDirectives;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -33,9 +37,9 @@ final class SentinelConfigCommands {
   /** The index of the first value in {@code CONFIG SET directive value ...}. */
   private static final int FIRST_VALUE = 3;
 
-  /** The changeable directives that both proxies and nodes have, with their defaults. */
-  private static final Map<String, String> CLIENT_LIMITS =
-      Map.of("maxclients", "10000", "timeout", "0");
+  /** The changeable directives that both proxies and nodes have. */
+  private static final Directives CLIENT_LIMITS =
+      Directives.of(LoginDirectives.MAXCLIENTS, ConnectionDirectives.TIMEOUT);
 
   private final ApiContext context;
   private final SentinelControl control;
@@ -141,11 +145,12 @@ final class SentinelConfigCommands {
 
   private void unset(SentinelSession session, String[] args, ReplyBuffer out) {
     String name = args[2].toLowerCase(Locale.ROOT);
-    if (CLIENT_LIMITS.containsKey(name)) {
+    Directive<?> limit = CLIENT_LIMITS.find(name);
+    if (limit != null) {
       // The limit may lock this sentinel out of the masters too, so none is asked.
-      control.removeSetting(SettingOverrides.PROXY_PREFIX + name, CLIENT_LIMITS.get(name));
+      control.removeSetting(SettingOverrides.PROXY_PREFIX + name, limit.defaultValue().toString());
       if (control.storedSettings().containsKey(name)) {
-        control.removeSetting(name, CLIENT_LIMITS.get(name));
+        control.removeSetting(name, limit.defaultValue().toString());
       }
       out.ok();
     } else if (!BackupQueries.SETTINGS.contains(name)) {

@@ -41,7 +41,7 @@ public final class SlotRebalancer {
    *
    * @param isBusy whether other leader work is pending
    */
-  public boolean isDue(boolean isBusy, long nowMs) {
+  public boolean checkDue(boolean isBusy, long nowMs) {
     Topology topology = ledger.committed();
     if (balanceAfterMs() == 0
         || !topology.allowsRebalancing()

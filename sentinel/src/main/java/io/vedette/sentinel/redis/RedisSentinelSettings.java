@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
 
 /** Parses a {@code sentinel.conf} in Redis Sentinel's format. */
 final class RedisSentinelSettings {
-  static final Directive<Integer> PORT = Directive.integer("port", 26_379, 0, 65_535);
+  static final Directive<Integer> PORT =
+      Directive.integer("port", ConnectionDirectives.DEFAULT_SENTINEL_PORT, 0, 65_535);
   static final Directive<List<String>> BIND = Directive.texts("bind", "*", "-::*");
   static final Directive<String> DIR = Directive.text("dir", ".");
   static final Directive<Boolean> PROTECTED_MODE = Directive.yesNo("protected-mode", false);

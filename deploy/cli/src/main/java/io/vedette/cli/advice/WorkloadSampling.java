@@ -7,10 +7,10 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
-import io.vedette.cluster.Timeout;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.protocol.slot.SampledName;
+import io.vedette.runtime.MonotonicClock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,7 +55,7 @@ public final class WorkloadSampling {
 
   /** Returns the samples of all proxies that answer; empty if none does. */
   public Optional<List<SampledCall>> fetchCalls() {
-    long deadlineMs = Timeout.nowMs() + timeoutMs;
+    long deadlineMs = MonotonicClock.nowMs() + timeoutMs;
     Map<Entry, Future<List<SampledCall>>> queries = new LinkedHashMap<>();
     for (Entry proxy : inventory.members(ProcessRole.PROXY)) {
       if (proxy.condition() != ClusterInventory.Condition.ENDED) {
@@ -78,7 +78,7 @@ public final class WorkloadSampling {
    * the masters, because a proxy's RANDOMKEY chooses a small shard as often as a large one.
    */
   public Optional<Map<String, Double>> fetchSizes(List<Address> masters) {
-    long deadlineMs = Timeout.nowMs() + timeoutMs;
+    long deadlineMs = MonotonicClock.nowMs() + timeoutMs;
     Map<String, Double> bytesByName = new HashMap<>();
     for (var query : masters.stream().map(at -> start(at, WorkloadSampling::readSizes)).toList()) {
       var sizes = await(query, deadlineMs, "the sizes of the groups were not checked");
@@ -104,7 +104,7 @@ public final class WorkloadSampling {
 
   private <T> Optional<T> await(Future<T> query, long deadlineMs, String consequence) {
     try {
-      return Optional.of(query.get(deadlineMs - Timeout.nowMs(), TimeUnit.MILLISECONDS));
+      return Optional.of(query.get(deadlineMs - MonotonicClock.nowMs(), TimeUnit.MILLISECONDS));
     } catch (ExecutionException e) {
       notes.accept(consequence + ": " + e.getCause().getMessage());
     } catch (TimeoutException _) {

@@ -12,6 +12,7 @@ import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.runtime.config.ByteStrings;
+import io.vedette.transport.ConnectionDirectives;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -39,7 +40,6 @@ final class CliCommand implements Callable<Integer> {
   static final String NAME = "cli";
 
   private static final int CONNECT_TIMEOUT_MS = 10_000;
-  private static final int DEFAULT_PORT = 6379;
   private static final int MAX_PORT = 65_535;
 
   @Spec private CommandSpec spec;
@@ -141,7 +141,9 @@ final class CliCommand implements Callable<Integer> {
     return host == null && port == null
         ? List.of()
         : List.of(
-            new Address(host == null ? "127.0.0.1" : host, port == null ? DEFAULT_PORT : port));
+            new Address(
+                host == null ? "127.0.0.1" : host,
+                port == null ? ConnectionDirectives.DEFAULT_PORT : port));
   }
 
   private ClusterInventory inventory() {

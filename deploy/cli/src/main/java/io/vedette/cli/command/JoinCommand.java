@@ -5,6 +5,7 @@ import io.vedette.cli.hosts.HostJoin.Joined;
 import io.vedette.cli.hosts.HostStart;
 import io.vedette.cli.hosts.JoinState;
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.DatabaseName;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.LocalCluster;
@@ -66,9 +67,8 @@ final class JoinCommand implements Callable<Integer> {
   @Option(
       names = "--database",
       paramLabel = "NAME",
-      defaultValue = "vedette",
       description = "Database name of the cluster (default: ${DEFAULT-VALUE}).")
-  private String database;
+  private String database = DatabaseName.DEFAULT.text();
 
   @Option(
       names = "--sentinel",

@@ -9,6 +9,7 @@ import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Zones;
 import io.vedette.runtime.config.ByteStrings;
 import io.vedette.runtime.config.ConfigTokenizer;
+import io.vedette.transport.ConnectionDirectives;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,10 +42,10 @@ public record HostPlan(
     Map<String, String> sentinelDirectives,
     DatabaseName database,
     KeyPlacement placement) {
-  static final int PROXY_PORT = 6379;
+  static final int PROXY_PORT = ConnectionDirectives.DEFAULT_PORT;
   static final int REPLICA_PORT = 6390;
   static final int COPY_PORT = 7000;
-  static final int SENTINEL_PORT = 26379;
+  static final int SENTINEL_PORT = ConnectionDirectives.DEFAULT_SENTINEL_PORT;
 
   /** The HTTP port of nodes. Proxies and sentinels use the following ports. */
   static final int HTTP_PORT = 9121;

@@ -1,6 +1,6 @@
 package io.vedette.cli.importer;
 
-import io.vedette.cluster.Timeout;
+import io.vedette.runtime.MonotonicClock;
 import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -9,7 +9,7 @@ public final class ImportProgress {
   private static final int MIN_ESTIMATE_MS = 2_000;
 
   private final long expectedKeys;
-  private final long startMs = Timeout.nowMs();
+  private final long startMs = MonotonicClock.nowMs();
   private final LongAdder copied = new LongAdder();
   private final LongAdder recopiedKeys = new LongAdder();
   private final LongAdder skipped = new LongAdder();
@@ -62,13 +62,13 @@ public final class ImportProgress {
   }
 
   double elapsedSeconds() {
-    return (Timeout.nowMs() - startMs) / 1000.0;
+    return (MonotonicClock.nowMs() - startMs) / 1000.0;
   }
 
   /** Describes the progress of the initial copy. */
   public String text() {
     long keys = copied();
-    long elapsedMs = Timeout.nowMs() - startMs;
+    long elapsedMs = MonotonicClock.nowMs() - startMs;
     String text = String.format(Locale.ROOT, "%,d of about %,d keys", keys, expectedKeys);
     if (keys > 0 && keys < expectedKeys && elapsedMs > MIN_ESTIMATE_MS) {
       long leftMs = (long) ((double) elapsedMs / keys * (expectedKeys - keys));

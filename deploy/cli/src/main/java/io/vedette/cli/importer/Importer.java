@@ -15,7 +15,7 @@ import io.vedette.cli.importer.value.ModuleData;
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.cluster.PollSleep;
-import io.vedette.cluster.Timeout;
+import io.vedette.runtime.MonotonicClock;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -54,7 +54,7 @@ public final class Importer {
             context.log());
     this.cutover =
         new Cutover(
-            servers(cutoverClients), servers(replicaClients), Timeout::nowMs, context.log());
+            servers(cutoverClients), servers(replicaClients), MonotonicClock::nowMs, context.log());
   }
 
   private static List<Cutover.Master> servers(List<ReconnectingClient> clients) {
@@ -202,12 +202,12 @@ public final class Importer {
     context.report(
         "the target follows the source until you press Ctrl-C; only an import that is started"
             + " with --switch stops writes on the source");
-    long reportedMs = Timeout.nowMs();
+    long reportedMs = MonotonicClock.nowMs();
     context.progress().takeNewWrites();
     while (true) {
       PollSleep.ms(FOLLOW_POLL_MS);
       replication.awaitSync();
-      long elapsedMs = Timeout.nowMs() - reportedMs;
+      long elapsedMs = MonotonicClock.nowMs() - reportedMs;
       if (elapsedMs >= FOLLOW_REPORT_INTERVAL_MS) {
         reportedMs += elapsedMs;
         context.report(

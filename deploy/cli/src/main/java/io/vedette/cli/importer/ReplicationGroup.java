@@ -4,7 +4,7 @@ import io.vedette.cli.importer.destination.ExpiryPause;
 import io.vedette.cli.importer.replication.MasterFeed;
 import io.vedette.cli.importer.source.SourceMaster;
 import io.vedette.cluster.PollSleep;
-import io.vedette.cluster.Timeout;
+import io.vedette.runtime.MonotonicClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +62,7 @@ final class ReplicationGroup implements AutoCloseable {
    * @param onPoll runs while waiting, and may throw to end the wait
    */
   void awaitSync(Runnable onPoll) {
-    long reportedMs = Timeout.nowMs();
+    long reportedMs = MonotonicClock.nowMs();
     List<Long> ends = null;
     while (true) {
       List<Long> reached = imports.stream().map(ReplicationImport::reachedOffset).toList();
@@ -83,8 +83,8 @@ final class ReplicationGroup implements AutoCloseable {
       if (!isCopying && behindBytes == 0) {
         return;
       }
-      if (Timeout.nowMs() - reportedMs >= REPORT_INTERVAL_MS) {
-        reportedMs = Timeout.nowMs();
+      if (MonotonicClock.nowMs() - reportedMs >= REPORT_INTERVAL_MS) {
+        reportedMs = MonotonicClock.nowMs();
         if (isCopying) {
           context.report("copying: %s", context.progress().text());
         } else {
@@ -102,9 +102,9 @@ final class ReplicationGroup implements AutoCloseable {
 
   /** Returns how long the target takes to get the writes that the source has now. */
   long measureLagMs() {
-    long startMs = Timeout.nowMs();
+    long startMs = MonotonicClock.nowMs();
     awaitSync();
-    return Timeout.nowMs() - startMs;
+    return MonotonicClock.nowMs() - startMs;
   }
 
   /**

@@ -14,7 +14,7 @@ import io.vedette.cli.importer.value.KeyReader;
 import io.vedette.cli.importer.value.KeyScanner;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Timeout;
+import io.vedette.runtime.MonotonicClock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,11 +43,11 @@ final class ReplicationImport implements StreamImport.Target, AutoCloseable {
   private final byte[] buffer = new byte[READ_BYTES];
   private volatile MasterFeed feed;
   private volatile long reachedOffset = -1;
-  private volatile long caughtUpMs = Timeout.nowMs();
+  private volatile long caughtUpMs = MonotonicClock.nowMs();
   private volatile RuntimeException failure;
   private volatile boolean isStopped;
   private boolean mayResync = true;
-  private long nextRoundMs = Timeout.nowMs();
+  private long nextRoundMs = MonotonicClock.nowMs();
 
   ReplicationImport(SourceMaster master, MasterFeed feed, ImportContext context) {
     this.master = master;
@@ -78,7 +78,7 @@ final class ReplicationImport implements StreamImport.Target, AutoCloseable {
   }
 
   boolean isLagging() {
-    return reachedOffset < 0 || Timeout.nowMs() - caughtUpMs > MAX_LAG_MS;
+    return reachedOffset < 0 || MonotonicClock.nowMs() - caughtUpMs > MAX_LAG_MS;
   }
 
   /** Makes the import fail instead of starting over, because clients may soon use the target. */
@@ -145,14 +145,14 @@ final class ReplicationImport implements StreamImport.Target, AutoCloseable {
 
   private void checkpoint(StaleKeys staleKeys, long offset) {
     pipeline.checkConnection();
-    long startMs = Timeout.nowMs();
+    long startMs = MonotonicClock.nowMs();
     if (feed.isStreaming() && feed.spool().waitingBytes() == 0) {
       caughtUpMs = startMs;
     }
     if (feed.isStreaming() && startMs >= nextRoundMs) {
       copyAgain(staleKeys, staleKeys.beginRound(offset));
       // The source spends at most half of its time on these reads.
-      nextRoundMs = 2 * Timeout.nowMs() - startMs;
+      nextRoundMs = 2 * MonotonicClock.nowMs() - startMs;
     }
     if (staleKeys.isEmpty()) {
       reachedOffset = offset;

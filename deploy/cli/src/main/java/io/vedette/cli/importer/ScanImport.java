@@ -10,7 +10,7 @@ import io.vedette.cli.importer.value.KeyScanner;
 import io.vedette.cli.importer.value.ValueDigest;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
-import io.vedette.cluster.Timeout;
+import io.vedette.runtime.MonotonicClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -25,7 +25,7 @@ final class ScanImport implements AutoCloseable {
 
   private final ImportContext context;
   private final ParallelKeyWriter writer;
-  private long reportedMs = Timeout.nowMs();
+  private long reportedMs = MonotonicClock.nowMs();
   private long changedKeys;
 
   ScanImport(ImportContext context) {
@@ -52,8 +52,8 @@ final class ScanImport implements AutoCloseable {
         context.progress().skipped(1);
       }
     }
-    if (Timeout.nowMs() - reportedMs >= REPORT_INTERVAL_MS) {
-      reportedMs = Timeout.nowMs();
+    if (MonotonicClock.nowMs() - reportedMs >= REPORT_INTERVAL_MS) {
+      reportedMs = MonotonicClock.nowMs();
       context.report("copying: %s", context.progress().text());
     }
   }

@@ -8,6 +8,7 @@ import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.FreePorts;
 import io.vedette.cluster.process.ProcessId;
+import io.vedette.transport.ConnectionDirectives;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +29,6 @@ import java.util.stream.IntStream;
  */
 public record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
   static final String REPLICA_PORT = "proxy-replica-port";
-
-  public static final int DEFAULT_SENTINEL_PORT = 26379;
 
   private static final int SENTINEL_PORTS_PER_CLUSTER = 10;
 
@@ -115,7 +114,7 @@ public record ClusterLayout(ClusterOptions options, List<ClusterMember> members)
    * take the ports of a stopped one, and receive its Sentinel clients.
    */
   static int preferredSentinelPort(ClusterOptions options, int configured) {
-    if (!options.portFixed() || configured != DEFAULT_SENTINEL_PORT) {
+    if (!options.portFixed() || configured != ConnectionDirectives.DEFAULT_SENTINEL_PORT) {
       return configured;
     }
     int distance = options.port() - ClusterOptions.defaults().port();

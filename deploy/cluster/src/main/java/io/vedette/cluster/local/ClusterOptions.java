@@ -8,6 +8,7 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.http.WebDirectives;
 import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.transport.ConnectionDirectives;
 import io.vedette.transport.CpuList;
 import java.util.ArrayList;
 import java.util.List;
@@ -208,7 +209,7 @@ public record ClusterOptions(
    * applications with multi-key commands.
    */
   public static ClusterOptions defaults() {
-    return new ClusterOptions(3, 1, 2, 3, 6379, false, List.of());
+    return new ClusterOptions(3, 1, 2, 3, ConnectionDirectives.DEFAULT_PORT, false, List.of());
   }
 
   /** Returns a copy with the setting added, unless its directive is already set. */

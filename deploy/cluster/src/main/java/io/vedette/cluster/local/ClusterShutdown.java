@@ -7,6 +7,7 @@ import io.vedette.cluster.Timeout;
 import io.vedette.cluster.process.ClusterProcesses.Found;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProgressDetector;
+import io.vedette.runtime.MonotonicClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ record ClusterShutdown(Path dir, Duration grace, boolean force, Consumer<String>
         }
       }
     }
-    long startMs = Timeout.nowMs();
+    long startMs = MonotonicClock.nowMs();
     ProgressDetector progressDetector = new ProgressDetector(startMs);
     boolean hasReported = false;
     while (true) {
@@ -63,7 +64,7 @@ record ClusterShutdown(Path dir, Duration grace, boolean force, Consumer<String>
       if (left.isEmpty()) {
         return;
       }
-      long nowMs = Timeout.nowMs();
+      long nowMs = MonotonicClock.nowMs();
       if (nowMs - startMs >= grace.toMillis()) {
         kill(left.stream().filter(one -> force || one.role() != ProcessRole.NODE).toList());
       }
@@ -80,9 +81,9 @@ record ClusterShutdown(Path dir, Duration grace, boolean force, Consumer<String>
 
   private static void kill(List<Found> processes) {
     processes.forEach(one -> one.id().signal("KILL"));
-    long deadlineMs = Timeout.nowMs() + KILLED.toMillis();
+    long deadlineMs = MonotonicClock.nowMs() + KILLED.toMillis();
     while (processes.stream().anyMatch(one -> one.id().isAlive())) {
-      if (Timeout.nowMs() > deadlineMs) {
+      if (MonotonicClock.nowMs() > deadlineMs) {
         throw new ClusterException(
             "some processes did not exit after SIGKILL: " + names(processes));
       }

@@ -14,6 +14,7 @@ import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.PortReservations;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.cluster.view.CopyRebalanceClient;
+import io.vedette.transport.ConnectionDirectives;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -43,7 +44,7 @@ public final class LocalCluster {
   private final int firstSentinelPort;
 
   public LocalCluster(Path dir, Launcher launcher) {
-    this(dir, launcher, FreePorts.standardOrConfigured(ClusterLayout.DEFAULT_SENTINEL_PORT));
+    this(dir, launcher, FreePorts.standardOrConfigured(ConnectionDirectives.DEFAULT_SENTINEL_PORT));
   }
 
   LocalCluster(Path dir, Launcher launcher, int firstSentinelPort) {

@@ -5,12 +5,14 @@ import io.vedette.client.ClientAccess;
 import io.vedette.client.ClientAccess.Login;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.DatabaseName;
+import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.runtime.config.ByteStrings;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigLine;
 import io.vedette.runtime.config.ConfigReader;
+import io.vedette.transport.ConnectionDirectives;
 import io.vedette.transport.tls.ClientIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,7 +31,6 @@ import javax.net.ssl.SSLSocketFactory;
  */
 public record MemberConfiguration(Path file, Map<String, String> directives) {
   private static final List<String> LOOPBACK = List.of("127.0.0.1");
-  private static final String SENTINEL_PORT = "26379";
 
   /** Reads a configuration with all that it includes. */
   public static MemberConfiguration read(Path file) {
@@ -110,9 +111,13 @@ public record MemberConfiguration(Path file, Map<String, String> directives) {
     if (!directives.containsKey("quorum")) {
       return Optional.empty();
     }
-    String plain = directives.getOrDefault("port", SENTINEL_PORT);
+    String plain =
+        directives.getOrDefault(
+            "port", Integer.toString(ConnectionDirectives.DEFAULT_SENTINEL_PORT));
     String port = plain.equals("0") ? directives.getOrDefault("tls-port", "0") : plain;
-    String bind = directives.getOrDefault("bind", "127.0.0.1").split(" ")[0];
+    String bind =
+        directives.getOrDefault("bind", ControlDirectives.BIND.defaultValue().getFirst())
+            .split(" ")[0];
     String host = bind.contains("*") ? "127.0.0.1" : bind.replaceFirst("^-", "");
     return Optional.of(new Address(host, Integer.parseInt(port)));
   }

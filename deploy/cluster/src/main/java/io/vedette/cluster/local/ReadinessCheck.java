@@ -14,6 +14,7 @@ import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.SentinelGroupClient;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.topology.SiteRole;
+import io.vedette.runtime.MonotonicClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -36,7 +37,7 @@ final class ReadinessCheck {
   private final Path dir;
   private final ClusterStateFile state;
   private final Consumer<String> progress;
-  private final long startMs = Timeout.nowMs();
+  private final long startMs = MonotonicClock.nowMs();
   private final ProgressDetector progressDetector = new ProgressDetector(startMs);
   private final List<ClusterMember> starting = new ArrayList<>();
   private long observedMs = startMs;
@@ -89,7 +90,7 @@ final class ReadinessCheck {
       if (missing.isEmpty()) {
         return;
       }
-      long nowMs = Timeout.nowMs();
+      long nowMs = MonotonicClock.nowMs();
       observe(missing, nowMs);
       long quietMs = progressDetector.quietMs(nowMs);
       if (timeout.hasExpired(nowMs - startMs, quietMs)) {

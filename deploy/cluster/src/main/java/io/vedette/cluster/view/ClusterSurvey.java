@@ -23,6 +23,7 @@ import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.TopologyVersion;
+import io.vedette.runtime.MonotonicClock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -78,14 +79,14 @@ public final class ClusterSurvey {
   /** Like {@link #through}, but waits for sentinels that accept the connection and stay silent. */
   public static ClusterSurvey awaitThrough(
       List<Address> sentinels, ClientAccess access, Timeout timeout, Consumer<String> progress) {
-    long startMs = Timeout.nowMs();
+    long startMs = MonotonicClock.nowMs();
     for (int round = 0; ; round++) {
-      long askedMs = Timeout.nowMs();
+      long askedMs = MonotonicClock.nowMs();
       try {
         return through(sentinels, access);
       } catch (NoSentinelReachableException e) {
         boolean isStalled =
-            Timeout.nowMs() - askedMs >= SentinelReport.TIMEOUT_MS
+            MonotonicClock.nowMs() - askedMs >= SentinelReport.TIMEOUT_MS
                 && Parallel.each(sentinels, ClusterSurvey::isListening).contains(true);
         if (!isStalled || timeout.hasExpiredSince(startMs)) {
           throw e;

@@ -6,6 +6,7 @@ import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
+import io.vedette.runtime.MonotonicClock;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -27,10 +28,10 @@ public record NodeHandover(ClusterInventory inventory, Timeout timeout, Consumer
    */
   public List<String> run(String node) {
     List<String> masters = mastersOn(node);
-    long startMs = Timeout.nowMs();
+    long startMs = MonotonicClock.nowMs();
     long lastRequestMs = startMs - RESEND_INTERVAL_MS;
     for (List<String> left = masters; !left.isEmpty(); left = mastersOn(node)) {
-      long nowMs = Timeout.nowMs();
+      long nowMs = MonotonicClock.nowMs();
       if (timeout.hasExpired(nowMs - startMs, nowMs - startMs)) {
         throw new ClusterException(
             "handover timed out: "
@@ -59,7 +60,7 @@ public record NodeHandover(ClusterInventory inventory, Timeout timeout, Consumer
 
   /** A view without shards proves nothing while a sentinel is silent. */
   private ClusterView awaitTopology() {
-    for (long startMs = Timeout.nowMs(); ; PollSleep.ms(POLL_MS)) {
+    for (long startMs = MonotonicClock.nowMs(); ; PollSleep.ms(POLL_MS)) {
       ClusterView view = ClusterView.look(inventory);
       if (!view.shards().isEmpty()
           || view.sentinels().stream().allMatch(ClusterView.SentinelView::reachable)) {

@@ -6,8 +6,8 @@ import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Parallel;
 import io.vedette.cluster.PollSleep;
-import io.vedette.cluster.Timeout;
 import io.vedette.protocol.health.RecoveryView;
+import io.vedette.runtime.MonotonicClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -93,19 +93,19 @@ public record RecoveryClient(
   public void run(List<String> arguments, Predicate<Survey> isDone) {
     String[] command =
         Stream.concat(Stream.of("SENTINEL", "RECOVER"), arguments.stream()).toArray(String[]::new);
-    long startMs = Timeout.nowMs();
+    long startMs = MonotonicClock.nowMs();
     long sentMs = startMs - REPEAT_MS;
     for (Survey current = survey(); !isDone.test(current); current = survey()) {
-      if (Timeout.nowMs() - startMs >= timeout.toMillis()) {
+      if (MonotonicClock.nowMs() - startMs >= timeout.toMillis()) {
         throw new ClusterException(
             String.join(" ", command)
                 + " had no effect within "
                 + timeout.toSeconds()
                 + " s; run 'vedette status' for details");
       }
-      if (Timeout.nowMs() - sentMs >= REPEAT_MS) {
+      if (MonotonicClock.nowMs() - sentMs >= REPEAT_MS) {
         boolean isFirst = sentMs < startMs;
-        sentMs = Timeout.nowMs();
+        sentMs = MonotonicClock.nowMs();
         // A repeated request is refused if the first one has just taken effect.
         if (call(current.source(), command) instanceof Reply.Failure(String message) && isFirst) {
           throw new ClusterException(message.substring(message.indexOf(' ') + 1));

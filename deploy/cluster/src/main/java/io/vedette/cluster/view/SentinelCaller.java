@@ -1,6 +1,6 @@
 package io.vedette.cluster.view;
 
-import static io.vedette.cluster.Timeout.nowMs;
+import static io.vedette.runtime.MonotonicClock.nowMs;
 
 import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;

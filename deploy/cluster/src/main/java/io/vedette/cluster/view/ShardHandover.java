@@ -1,6 +1,6 @@
 package io.vedette.cluster.view;
 
-import static io.vedette.cluster.Timeout.nowMs;
+import static io.vedette.runtime.MonotonicClock.nowMs;
 
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;

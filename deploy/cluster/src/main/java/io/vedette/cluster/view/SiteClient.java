@@ -9,6 +9,7 @@ import io.vedette.cluster.Timeout;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteStatus;
+import io.vedette.runtime.MonotonicClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -73,25 +74,26 @@ public final class SiteClient {
   public SiteStatus run(
       SiteRequest request, SiteRole goal, Duration stallTimeout, Consumer<String> progress) {
     submit(request);
-    long sentMs = Timeout.nowMs();
+    long sentMs = MonotonicClock.nowMs();
     long reportedMs = sentMs;
     long progressMs = sentMs;
     SiteStatus status = status();
-    while (!status.hasReached(goal) && Timeout.nowMs() - progressMs < stallTimeout.toMillis()) {
+    while (!status.hasReached(goal)
+        && MonotonicClock.nowMs() - progressMs < stallTimeout.toMillis()) {
       PollSleep.ms(POLL_MS);
-      if (Timeout.nowMs() - sentMs >= REPEAT_MS) {
+      if (MonotonicClock.nowMs() - sentMs >= REPEAT_MS) {
         // A repeated request is refused once the first one has taken effect.
         sentinels.call(command(request));
-        sentMs = Timeout.nowMs();
+        sentMs = MonotonicClock.nowMs();
       }
       SiteStatus before = status;
       status = status();
       if (status.appliedBytes() != before.appliedBytes()
           && status.archiveMs() - status.cutMs() > CAUGHT_UP_MS) {
-        progressMs = Timeout.nowMs();
+        progressMs = MonotonicClock.nowMs();
       }
-      if (Timeout.nowMs() - reportedMs >= REPORT_MS) {
-        reportedMs = Timeout.nowMs();
+      if (MonotonicClock.nowMs() - reportedMs >= REPORT_MS) {
+        reportedMs = MonotonicClock.nowMs();
         progress.accept(
             "waiting: "
                 + status.summary()

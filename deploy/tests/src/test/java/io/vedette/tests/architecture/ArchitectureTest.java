@@ -351,6 +351,24 @@ class ArchitectureTest {
                     && call.getTargetOwner().isAssignableTo(ProtocolState.class));
   }
 
+  @Test
+  void booleanQueriesNeitherAssignFieldsNorLog() {
+    assertThat(
+            CLASSES.stream()
+                .flatMap(owner -> owner.getMethods().stream())
+                .filter(method -> method.getName().matches("(is|has|are)[A-Z].*"))
+                .filter(ArchitectureTest::assignsOrLogs)
+                .map(JavaCodeUnit::getFullName))
+        .isEmpty();
+  }
+
+  private static boolean assignsOrLogs(JavaCodeUnit method) {
+    return method.getFieldAccesses().stream().anyMatch(it -> it.getAccessType() == AccessType.SET)
+        || method.getMethodCallsFromSelf().stream()
+            .filter(call -> call.getTargetOwner().getName().equals("org.slf4j.Logger"))
+            .anyMatch(call -> !call.getName().endsWith("Enabled"));
+  }
+
   private static void check(ArchRule rule) {
     rule.allowEmptyShould(true).check(CLASSES);
   }

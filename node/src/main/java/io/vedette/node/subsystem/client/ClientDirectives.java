@@ -9,10 +9,6 @@ import java.util.List;
 
 /** The directives about clients, with Redis's names and, mostly, defaults. */
 public final class ClientDirectives {
-  public static final Directive<Integer> IO_THREADS =
-      Directive.integer("io-threads", 1, 1, 128).immutable();
-  public static final Directive<Integer> TIMEOUT =
-      Directive.integer("timeout", 0, 0, Integer.MAX_VALUE);
   public static final Directive<Boolean> PROTECTED_MODE = Directive.yesNo("protected-mode", true);
   public static final Directive<OutputLimits> OUTPUT_LIMITS =
       Directive.of("client-output-buffer-limit", new OutputLimitsType(), OutputLimits.DEFAULT);
@@ -25,10 +21,10 @@ public final class ClientDirectives {
   public static List<Directive<?>> all() {
     return List.of(
         ConnectionDirectives.TCP_BACKLOG,
-        IO_THREADS,
+        ConnectionDirectives.IO_THREADS,
         ConnectionDirectives.TCP_KEEPALIVE,
         LoginDirectives.MAXCLIENTS,
-        TIMEOUT,
+        ConnectionDirectives.TIMEOUT,
         COALESCE_REQUESTS_US,
         PROTECTED_MODE,
         OUTPUT_LIMITS,

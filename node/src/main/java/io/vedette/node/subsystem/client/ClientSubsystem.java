@@ -77,14 +77,14 @@ public final class ClientSubsystem implements Subsystem {
     settings.subscribe(
         List.of(
             LoginDirectives.MAXCLIENTS,
-            ClientDirectives.TIMEOUT,
+            ConnectionDirectives.TIMEOUT,
             ClientDirectives.PROTECTED_MODE,
             ClientDirectives.OUTPUT_LIMITS,
             ConnectionDirectives.TCP_KEEPALIVE,
             ConnectionDirectives.QUERY_BUFFER_LIMIT),
         () -> {
           policy.maxClients = settings.get(LoginDirectives.MAXCLIENTS);
-          policy.timeoutMs = settings.get(ClientDirectives.TIMEOUT) * SECOND_MS;
+          policy.timeoutMs = settings.get(ConnectionDirectives.TIMEOUT) * SECOND_MS;
           policy.protectedMode = settings.get(ClientDirectives.PROTECTED_MODE);
           policy.outputLimits = settings.get(ClientDirectives.OUTPUT_LIMITS);
           port.keepAliveSeconds = settings.get(ConnectionDirectives.TCP_KEEPALIVE);

@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.keyspace;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import io.vedette.store.keyspace.value.PackedLimits;
+import io.vedette.transport.ConnectionDirectives;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,7 +12,7 @@ public final class ValueDirectives {
   private static final PackedLimits DEFAULTS = new PackedLimits();
 
   public static final Directive<Integer> DATABASES =
-      Directive.integer("databases", 16, 1, 1024).immutable();
+      Directive.integer("databases", ConnectionDirectives.DEFAULT_DATABASES, 1, 1024).immutable();
 
   public static final Directive<String> HASH_SEED = Directive.text("hash-seed", "").immutable();
 

@@ -2,6 +2,9 @@ package io.vedette.node.subsystem.replication;
 
 import io.vedette.control.message.HealthReport;
 import io.vedette.node.log.ReplicationLog;
+import io.vedette.node.subsystem.client.ClientDirectives;
+import io.vedette.node.subsystem.replication.common.ReplicationSettings;
+import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
 import java.util.List;
 
@@ -65,5 +68,25 @@ public final class ReplicationDirectives {
         REPL_BACKLOG_SHARED,
         RDBCOMPRESSION,
         BIND_SOURCE_ADDR);
+  }
+
+  /** Copies the current values into {@code settings}, and returns them. */
+  public static ReplicationSettings take(ConfigSet config, ReplicationSettings settings) {
+    settings.masterUser = config.get(MASTERUSER);
+    settings.masterPassword = config.get(MASTERAUTH);
+    settings.readOnly = config.get(REPLICA_READ_ONLY);
+    settings.serveStaleData = config.get(REPLICA_SERVE_STALE_DATA);
+    settings.priority = config.get(REPLICA_PRIORITY);
+    settings.announced = config.get(REPLICA_ANNOUNCED);
+    settings.announceHost = config.get(REPLICA_ANNOUNCE_IP);
+    settings.announcePort = config.get(REPLICA_ANNOUNCE_PORT);
+    settings.minReplicasToWrite = config.get(MIN_REPLICAS_TO_WRITE);
+    settings.minReplicasMaxLagMs = config.get(MIN_REPLICAS_MAX_LAG) * 1000L;
+    settings.timeoutMs = config.get(REPL_TIMEOUT) * 1000L;
+    settings.pingPeriodMs = config.get(REPL_PING_PERIOD) * 1000L;
+    settings.backlogBytes = config.get(REPL_BACKLOG_SIZE);
+    settings.compressSnapshots = config.get(RDBCOMPRESSION);
+    settings.outputLimit = config.get(ClientDirectives.OUTPUT_LIMITS).replica();
+    return settings;
   }
 }

@@ -38,8 +38,6 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
   public static final SubsystemDescriptor DESCRIPTOR =
       new SubsystemDescriptor(ReplicationDirectives.all(), ReplicationInfo.METRICS);
 
-  private static final long SECOND_MS = 1000;
-
   private final ShardCopyContext copy;
   private final CopyDescriptor descriptor;
   private final ReplicationSettings own = new ReplicationSettings();
@@ -139,24 +137,7 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
             ReplicationDirectives.REPL_BACKLOG_SIZE,
             ReplicationDirectives.RDBCOMPRESSION,
             ClientDirectives.OUTPUT_LIMITS),
-        () -> {
-          own.masterUser = settings.get(ReplicationDirectives.MASTERUSER);
-          own.masterPassword = settings.get(ReplicationDirectives.MASTERAUTH);
-          own.readOnly = settings.get(ReplicationDirectives.REPLICA_READ_ONLY);
-          own.serveStaleData = settings.get(ReplicationDirectives.REPLICA_SERVE_STALE_DATA);
-          own.priority = settings.get(ReplicationDirectives.REPLICA_PRIORITY);
-          own.announced = settings.get(ReplicationDirectives.REPLICA_ANNOUNCED);
-          own.announceHost = settings.get(ReplicationDirectives.REPLICA_ANNOUNCE_IP);
-          own.announcePort = settings.get(ReplicationDirectives.REPLICA_ANNOUNCE_PORT);
-          own.minReplicasToWrite = settings.get(ReplicationDirectives.MIN_REPLICAS_TO_WRITE);
-          own.minReplicasMaxLagMs =
-              settings.get(ReplicationDirectives.MIN_REPLICAS_MAX_LAG) * SECOND_MS;
-          own.timeoutMs = settings.get(ReplicationDirectives.REPL_TIMEOUT) * SECOND_MS;
-          own.pingPeriodMs = settings.get(ReplicationDirectives.REPL_PING_PERIOD) * SECOND_MS;
-          own.backlogBytes = settings.get(ReplicationDirectives.REPL_BACKLOG_SIZE);
-          own.compressSnapshots = settings.get(ReplicationDirectives.RDBCOMPRESSION);
-          own.outputLimit = settings.get(ClientDirectives.OUTPUT_LIMITS).replica();
-        });
+        () -> ReplicationDirectives.take(settings.config(), own));
   }
 
   /**

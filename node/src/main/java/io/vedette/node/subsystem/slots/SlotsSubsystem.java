@@ -362,7 +362,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
    * Whether a majority lags little enough for a slot handover, which blocks writes until a majority
    * has the keys.
    */
-  private boolean isReplicaLagLow() {
+  private boolean checkReplicaLagLow() {
     long held = replication.quorum().heldOffset(ConfirmPolicy.MAJORITY);
     boolean isLow = held >= replication.offset() - MAX_BEHIND_BYTES;
     if (!isLow) {
@@ -386,7 +386,7 @@ public final class SlotsSubsystem implements Subsystem, SlotMigrationControl {
   public List<SlotMoveProgress> progress() {
     List<SlotMoveProgress> all = new ArrayList<>(hidden.progress());
     if (arriving != null) {
-      boolean isSafe = isReplicaLagLow() && durability.isReadyForHandover();
+      boolean isSafe = checkReplicaLagLow() && durability.isReadyForHandover();
       all.add(arriving.progress(isSafe, durability.problemReason()));
     }
     keyCheck.progress().ifPresent(all::add);

@@ -25,6 +25,8 @@ import io.vedette.node.subsystem.snapshot.SaveSettings;
 import io.vedette.node.subsystem.snapshot.SnapshotPorts;
 import io.vedette.node.subsystem.snapshot.SnapshotSettings;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directives;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -49,7 +51,7 @@ class FullResyncMemoryTest implements ReloadableFiles {
   private final Replication replication =
       new Replication(
           "run",
-          new ReplicationSettings(),
+          ReplicationDirectives.take(new ConfigSet(Directives.of()), new ReplicationSettings()),
           rig.keyspace,
           rig.snapshots,
           idle(ReplicatedCommandExecutor.class),

@@ -22,6 +22,8 @@ import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.resp.RequestParser;
 import io.vedette.protocol.resp.RespLimits;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directives;
 import io.vedette.store.command.ClientSocket;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.Keyspace;
@@ -63,7 +65,8 @@ final class SimCopy implements ReplicationPort, ReplicatedCommandExecutor {
     this.world = world;
     this.endpoint = new Endpoint("127.0.0.1", port);
     this.keyspace = emptyKeyspace();
-    ReplicationSettings settings = new ReplicationSettings();
+    ReplicationSettings settings =
+        ReplicationDirectives.take(new ConfigSet(Directives.of()), new ReplicationSettings());
     settings.listeningPort = port;
     settings.backlogBytes = 16 * 1024;
     Random random = new Random(world.random.nextLong());

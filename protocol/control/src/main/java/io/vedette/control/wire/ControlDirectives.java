@@ -15,6 +15,11 @@ public final class ControlDirectives {
     NO
   }
 
+  public static final Directive<String> DATABASE =
+      Directive.text("database", "vedette").immutable();
+  public static final Directive<List<String>> BIND =
+      Directive.texts("bind", "127.0.0.1").immutable();
+
   /** File with the secret that the processes of a database share; empty: none. */
   public static final Directive<String> SECRET_FILE =
       Directive.text("control-secret-file", "").immutable();

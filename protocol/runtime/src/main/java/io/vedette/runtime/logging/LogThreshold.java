@@ -6,10 +6,12 @@ import org.slf4j.event.Level;
 
 /** The {@code loglevel} of a member, for whichever logging backend it uses. Thread-safe. */
 public final class LogThreshold {
-  private static volatile LogLevel level = LogLevel.NOTICE;
+  public static final LogLevel DEFAULT = LogLevel.NOTICE;
+
+  private static volatile LogLevel level = DEFAULT;
   private static Consumer<LogLevel> backend = _ -> {};
 
-  private volatile LogLevel embeddedLevel = LogLevel.NOTICE;
+  private volatile LogLevel embeddedLevel = DEFAULT;
 
   private LogThreshold() {}
 

@@ -9,7 +9,8 @@ import java.util.List;
 
 /** The directives that configure {@link Service}. */
 public final class ServiceDirectives {
-  public static final Directive<LogLevel> LOGLEVEL = Directive.choice("loglevel", LogLevel.NOTICE);
+  public static final Directive<LogLevel> LOGLEVEL =
+      Directive.choice("loglevel", LogThreshold.DEFAULT);
 
   /** The log file; empty to log to standard output. */
   public static final Directive<String> LOGFILE = Directive.text("logfile", "").immutable();

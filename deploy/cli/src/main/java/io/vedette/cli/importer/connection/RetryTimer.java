@@ -2,7 +2,7 @@ package io.vedette.cli.importer.connection;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
-import io.vedette.cluster.Timeout;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.retry.Backoff;
 
 /** Paces the retries of one operation with exponential backoff, and ends them after a timeout. */
@@ -30,8 +30,8 @@ public final class RetryTimer {
    */
   public void backOff(String failure) {
     if (failures == 0) {
-      firstFailureMs = Timeout.nowMs();
-    } else if (Timeout.nowMs() - firstFailureMs > timeoutMs) {
+      firstFailureMs = MonotonicClock.nowMs();
+    } else if (MonotonicClock.nowMs() - firstFailureMs > timeoutMs) {
       throw new ClusterException(failure + " (retried for " + timeoutMs / 1000 + " s)");
     }
     PollSleep.ms(BACKOFF.delayMs(++failures));

@@ -5,7 +5,7 @@ import io.vedette.cli.importer.connection.ReconnectingClient;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
-import io.vedette.cluster.Timeout;
+import io.vedette.runtime.MonotonicClock;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -53,7 +53,7 @@ public final class ExpiryPause implements AutoCloseable {
   private synchronized boolean update(boolean isLagging) {
     try {
       if (isLagging && !isClosed) {
-        if (!isPaused || Timeout.nowMs() - renewedMs >= RENEW_INTERVAL_MS) {
+        if (!isPaused || MonotonicClock.nowMs() - renewedMs >= RENEW_INTERVAL_MS) {
           renew();
         }
       } else if (isPaused) {
@@ -75,7 +75,7 @@ public final class ExpiryPause implements AutoCloseable {
   private boolean renew() {
     // The target's clock may differ from this machine's.
     List<Reply> time = target.call("TIME").items();
-    renewedMs = Timeout.nowMs();
+    renewedMs = MonotonicClock.nowMs();
     boolean isAccepted =
         !time.isEmpty() && pauseUntil(Long.parseLong(time.getFirst().text()) + PAUSE_SECONDS);
     isPaused |= isAccepted;

@@ -9,8 +9,8 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
-import io.vedette.cluster.Timeout;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.runtime.MonotonicClock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -93,7 +93,7 @@ public final class TargetPipeline implements Closeable {
       reconnect(identity);
       replies.addAll(Collections.nCopies(commands.size() - replies.size(), LOST));
     }
-    lastReplyMs = Timeout.nowMs();
+    lastReplyMs = MonotonicClock.nowMs();
     if (hasImportPolicy) {
       monitor.onReplies(replies, lastReplyMs);
     }
@@ -115,13 +115,13 @@ public final class TargetPipeline implements Closeable {
   public void checkConnection() {
     if (client == null || hasImportPolicy && confirmation.hasFallenBack()) {
       reconnect(null);
-    } else if (Timeout.nowMs() - lastReplyMs > MAX_UNCHECKED_IDLE_MS) {
+    } else if (MonotonicClock.nowMs() - lastReplyMs > MAX_UNCHECKED_IDLE_MS) {
       try {
         client.call("PING");
       } catch (IOException _) {
         reconnect(null);
       }
-      lastReplyMs = Timeout.nowMs();
+      lastReplyMs = MonotonicClock.nowMs();
     }
   }
 

@@ -7,8 +7,8 @@ import io.vedette.cli.importer.replication.StreamImport;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
-import io.vedette.cluster.Timeout;
 import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.runtime.MonotonicClock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -96,13 +96,13 @@ public final class SourceMaster implements StreamImport.Source, AutoCloseable {
   }
 
   private void sample() {
-    long requestMs = Timeout.nowMs();
-    timeline.record(sampler.replicationOffset(), requestMs, Timeout.nowMs());
+    long requestMs = MonotonicClock.nowMs();
+    timeline.record(sampler.replicationOffset(), requestMs, MonotonicClock.nowMs());
   }
 
   @Override
   public OptionalLong ageMs(long offset) {
-    return sampler == null ? OptionalLong.of(0) : timeline.ageMs(offset, Timeout.nowMs());
+    return sampler == null ? OptionalLong.of(0) : timeline.ageMs(offset, MonotonicClock.nowMs());
   }
 
   /** Releases what was recorded about writes that have been applied. */

@@ -2,9 +2,9 @@ package io.vedette.cli.importer.value;
 
 import io.vedette.cli.importer.connection.Latin1;
 import io.vedette.cli.importer.connection.RetryTimer;
-import io.vedette.cluster.Timeout;
 import io.vedette.protocol.rdb.RdbFormat;
 import io.vedette.protocol.rdb.error.RdbException;
+import io.vedette.runtime.MonotonicClock;
 import java.util.Arrays;
 import java.util.List;
 
@@ -39,7 +39,7 @@ public record DumpedKey(String key, Content content, Expiry expiry) {
     static final Expiry NEVER = new Expiry(RdbFormat.NO_EXPIRY, true);
 
     static Expiry ofTtl(long ttlMs) {
-      return ttlMs < 0 ? NEVER : new Expiry(Timeout.nowMs() + ttlMs, false);
+      return ttlMs < 0 ? NEVER : new Expiry(MonotonicClock.nowMs() + ttlMs, false);
     }
 
     public boolean isNever() {
@@ -48,7 +48,7 @@ public record DumpedKey(String key, Content content, Expiry expiry) {
 
     /** Returns the Unix time or the remaining TTL; at least 1, as the commands require. */
     public String argument() {
-      return Long.toString(Math.max(1, isUnixTime ? atMs : atMs - Timeout.nowMs()));
+      return Long.toString(Math.max(1, isUnixTime ? atMs : atMs - MonotonicClock.nowMs()));
     }
   }
 

@@ -48,7 +48,7 @@ final class PostponedReads {
       return false;
     }
     if (!contains(read)) {
-      if (!session.state().deliversReplies() || !areRepeatableAfter(read)) {
+      if (!session.state().deliversReplies() || !checkRepeatableAfter(read)) {
         return false;
       }
       if (hasTurn(read)) {
@@ -78,7 +78,7 @@ final class PostponedReads {
   }
 
   /** Whether nothing depends on when and where this read and all later commands run. */
-  private boolean areRepeatableAfter(PendingCommand read) {
+  private boolean checkRepeatableAfter(PendingCommand read) {
     if (session.reads() != null || !session.transaction.isIdle() || session.info().isTracking()) {
       return false;
     }

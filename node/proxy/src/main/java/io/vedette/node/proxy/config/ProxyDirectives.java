@@ -36,14 +36,12 @@ import java.util.Optional;
  */
 public final class ProxyDirectives {
   static final Directive<String> NAME = Directive.text("name", "").immutable();
-  static final Directive<String> DATABASE = Directive.text("database", "vedette").immutable();
-  static final Directive<List<String>> BIND = Directive.texts("bind", "127.0.0.1").immutable();
 
   /** The address announced to other processes; if empty, the first one in {@code bind}. */
   static final Directive<String> ANNOUNCE = Directive.text("announce-host", "").immutable();
 
   public static final Directive<Integer> PORT =
-      Directive.integer("port", 6379, 0, 65_535).immutable();
+      Directive.integer("port", ConnectionDirectives.DEFAULT_PORT, 0, 65_535).immutable();
   static final Directive<Integer> CONTROL_PORT =
       Directive.integer("control-port", 0, 0, 65_535).immutable();
   static final Directive<List<String>> SENTINELS = Directive.texts("sentinels").immutable();
@@ -62,10 +60,7 @@ public final class ProxyDirectives {
 
   static final Directive<String> MASTER_AUTH = Directive.password("masterauth").immutable();
   static final Directive<Integer> DATABASES =
-      Directive.integer("databases", 16, 1, 65_536).immutable();
-  static final Directive<Integer> TIMEOUT = Directive.integer("timeout", 0, 0, Integer.MAX_VALUE);
-  static final Directive<Integer> IO_THREADS =
-      Directive.integer("io-threads", 1, 1, 128).immutable();
+      Directive.integer("databases", ConnectionDirectives.DEFAULT_DATABASES, 1, 65_536).immutable();
 
   /** Whether to replace a running proxy that has the same configuration. */
   public static final Directive<Boolean> TAKE_OVER =
@@ -98,8 +93,8 @@ public final class ProxyDirectives {
   public static final Directives ALL =
       TlsDirectives.with(
           NAME,
-          DATABASE,
-          BIND,
+          ControlDirectives.DATABASE,
+          ControlDirectives.BIND,
           ANNOUNCE,
           PORT,
           REPLICA_PORT,
@@ -118,14 +113,14 @@ public final class ProxyDirectives {
           MASTER_AUTH,
           DATABASES,
           LoginDirectives.MAXCLIENTS,
-          TIMEOUT,
+          ConnectionDirectives.TIMEOUT,
           ConnectionDirectives.TCP_BACKLOG,
           ConnectionDirectives.TCP_KEEPALIVE,
           ConnectionDirectives.QUERY_BUFFER_LIMIT,
           ConnectionDirectives.PROTO_MAX_BULK_LEN,
           LoginDirectives.PUBSUB_DEFAULT,
           LoginDirectives.ACLLOG_MAX_LEN,
-          IO_THREADS,
+          ConnectionDirectives.IO_THREADS,
           CpuList.SERVER_CPULIST,
           PARK_TIMEOUT,
           PARK_BYTES,
@@ -186,8 +181,8 @@ public final class ProxyDirectives {
     try {
       return new ProxyConfig(
           values.get(NAME),
-          values.get(DATABASE),
-          values.get(BIND),
+          values.get(ControlDirectives.DATABASE),
+          values.get(ControlDirectives.BIND),
           host(values),
           values.get(PORT) == 0 ? values.get(TlsDirectives.PORT) : values.get(PORT),
           values.get(REPLICA_PORT),
@@ -200,14 +195,14 @@ public final class ProxyDirectives {
           peerAuthentication::isMember,
           values.get(DATABASES),
           values.get(LoginDirectives.MAXCLIENTS),
-          values.get(TIMEOUT),
+          values.get(ConnectionDirectives.TIMEOUT),
           values.get(ConnectionDirectives.TCP_BACKLOG),
           values.get(PARK_TIMEOUT),
           values.get(PARK_BYTES),
           values.get(ATOMIC),
           values.get(CLOSE_SUBSCRIBERS),
           values.get(COALESCE_US),
-          values.get(IO_THREADS),
+          values.get(ConnectionDirectives.IO_THREADS),
           values.get(CpuList.SERVER_CPULIST),
           values.get(ControlDirectives.ZONE),
           databaseDirectives);
@@ -221,13 +216,14 @@ public final class ProxyDirectives {
     return PeerAuthentication.of(
             values.get(ControlDirectives.SECRET_FILE),
             values.get(ControlDirectives.OPEN),
-            values.get(DATABASE),
-            values.get(BIND))
+            values.get(ControlDirectives.DATABASE),
+            values.get(ControlDirectives.BIND))
         .prepareTls();
   }
 
   private static String host(ConfigSet values) throws ConfigException {
-    return BindAddress.reachable(values.get(BIND), values.get(ANNOUNCE), ANNOUNCE.name());
+    return BindAddress.reachable(
+        values.get(ControlDirectives.BIND), values.get(ANNOUNCE), ANNOUNCE.name());
   }
 
   /** All settings as CONFIG GET shows them. */

@@ -43,7 +43,7 @@ public final class ProxySettings {
   private final Map<String, String> atStart;
   private final ClientRegistry clients;
   private final ConfigSet changeable =
-      new ConfigSet(Directives.of(LoginDirectives.MAXCLIENTS, ProxyDirectives.TIMEOUT));
+      new ConfigSet(Directives.of(LoginDirectives.MAXCLIENTS, ConnectionDirectives.TIMEOUT));
 
   /** The database-wide settings, including this proxy's changes that are still being published. */
   private final Map<String, String> stored = new HashMap<>();
@@ -67,7 +67,7 @@ public final class ProxySettings {
     this.atStart = Map.copyOf(atStart);
     this.clients = clients;
     changeable.put(LoginDirectives.MAXCLIENTS, config.maxClients());
-    changeable.put(ProxyDirectives.TIMEOUT, config.timeoutSeconds());
+    changeable.put(ConnectionDirectives.TIMEOUT, config.timeoutSeconds());
     changeable.onChange(LoginDirectives.MAXCLIENTS, clients::maxClients);
     FileDescriptorBudget.ofProcess().constrain(changeable, LoginDirectives.MAXCLIENTS);
     applyShared();
@@ -201,7 +201,7 @@ public final class ProxySettings {
   }
 
   public int timeoutSeconds() {
-    return changeable.get(ProxyDirectives.TIMEOUT);
+    return changeable.get(ConnectionDirectives.TIMEOUT);
   }
 
   /** Whether a lowercase directive name belongs to the proxy rather than the database. */

@@ -12,9 +12,9 @@ import io.vedette.node.proxy.client.shared.PeerProxies;
 import io.vedette.node.proxy.client.shared.PeerProxies.Peer;
 import io.vedette.node.proxy.local.ProxyProcessInfo;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.MonotonicClock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Connects {@link PeerProxies} to the sentinels and the other proxies. Thread-safe. */
@@ -62,7 +62,7 @@ final class PeerProxiesAdapter {
    * @param isListed whether the sentinels know this proxy, so that later proxies find it
    */
   void tick(boolean isListed) {
-    long nowMs = nowMs();
+    long nowMs = MonotonicClock.nowMs();
     List<Peer> known = peers.all(nowMs);
     sendHeartbeats(known);
     if (nowMs >= nextListMs || known.stream().anyMatch(peer -> peer.isSilent(nowMs))) {
@@ -81,7 +81,7 @@ final class PeerProxiesAdapter {
   }
 
   private void onListed(String text) {
-    long nowMs = nowMs();
+    long nowMs = MonotonicClock.nowMs();
     Endpoint self = process.config().control();
     peers.onListed(
         ProcessDescriptor.parse(text).stream().filter(it -> !it.control().equals(self)).toList(),
@@ -110,11 +110,8 @@ final class PeerProxiesAdapter {
     Endpoint control = Endpoint.parse(fields[1]);
     // The address of a former proxy may now lead to this one.
     if (!control.equals(process.config().control())) {
-      peers.onHeartbeat(new Peer(fields[0], control, nowMs(), ClientCounts.parse(fields[2])));
+      peers.onHeartbeat(
+          new Peer(fields[0], control, MonotonicClock.nowMs(), ClientCounts.parse(fields[2])));
     }
-  }
-
-  private static long nowMs() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 }

@@ -26,6 +26,7 @@ import io.vedette.node.proxy.local.ProxyMetrics;
 import io.vedette.node.proxy.local.ProxyProcessInfo;
 import io.vedette.node.proxy.upstream.link.UpstreamHandshake;
 import io.vedette.protocol.topology.Topology;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.process.EmbeddedContext;
 import io.vedette.runtime.process.MemberContext;
@@ -347,7 +348,7 @@ public final class ProxyPort implements AutoCloseable {
 
   /** Returns what the clients get, for the next heartbeat. Thread-safe. */
   public ServiceReport reportService() {
-    return processInfo.clients().reportService(config.name(), System.nanoTime() / 1_000_000);
+    return processInfo.clients().reportService(config.name(), MonotonicClock.nowMs());
   }
 
   /** Returns the event loops that serve clients. */

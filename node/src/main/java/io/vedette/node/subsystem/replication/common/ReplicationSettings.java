@@ -1,6 +1,5 @@
 package io.vedette.node.subsystem.replication.common;
 
-import io.vedette.node.log.ReplicationLog;
 import io.vedette.protocol.psync.Replconf;
 import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.store.client.OutputBufferLimit;
@@ -8,8 +7,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The current replication settings, with Redis's defaults. A changed value takes effect at its next
- * use. Confined to the shard's thread.
+ * The current replication settings. A changed value takes effect at its next use. Confined to the
+ * shard's thread.
  */
 public final class ReplicationSettings {
 
@@ -23,16 +22,16 @@ public final class ReplicationSettings {
   public UnaryOperator<String> memberPassword = configured -> configured;
 
   /** {@code replica-read-only}. */
-  public boolean readOnly = true;
+  public boolean readOnly;
 
   /** {@code replica-serve-stale-data}. */
-  public boolean serveStaleData = true;
+  public boolean serveStaleData;
 
   /** {@code replica-priority}; 0: never to be promoted. */
-  public int priority = 100;
+  public int priority;
 
   /** {@code replica-announced}. */
-  public boolean announced = true;
+  public boolean announced;
 
   /** {@code replica-announce-ip}; empty for the connection's address. */
   public String announceHost = "";
@@ -52,16 +51,16 @@ public final class ReplicationSettings {
   public int minReplicasToWrite;
 
   /** {@code min-replicas-max-lag}, in milliseconds. */
-  public long minReplicasMaxLagMs = 10_000;
+  public long minReplicasMaxLagMs;
 
   /** {@code repl-timeout}, in milliseconds. */
-  public long timeoutMs = 60_000;
+  public long timeoutMs;
 
   /** {@code repl-ping-replica-period}, in milliseconds. */
-  public long pingPeriodMs = 10_000;
+  public long pingPeriodMs;
 
   /**
-   * {@code repl-diskless-sync-delay}, in milliseconds: how long a snapshot waits for more replicas.
+   * How long a snapshot waits for more replicas, whatever {@code repl-diskless-sync-delay} is.
    * Redis waits 5 s to save forks; a snapshot here costs no fork, so a short wait is enough.
    */
   public long snapshotDelayMs = 20;
@@ -76,13 +75,13 @@ public final class ReplicationSettings {
   public boolean relayMayAdvance;
 
   /** {@code rdbcompression}. */
-  public boolean compressSnapshots = true;
+  public boolean compressSnapshots;
 
   /** {@code client-output-buffer-limit replica}. */
-  public OutputBufferLimit outputLimit = OutputBufferLimit.REPLICA;
+  public OutputBufferLimit outputLimit;
 
   /** {@code repl-backlog-size}. */
-  public long backlogBytes = ReplicationLog.DEFAULT_BACKLOG_BYTES;
+  public long backlogBytes;
 
   /** Returns the port that this copy announces to its master. */
   public int announcedPort() {

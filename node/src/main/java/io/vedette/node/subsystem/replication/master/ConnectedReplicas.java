@@ -320,7 +320,7 @@ public final class ConnectedReplicas implements Downstream {
     boolean needsThrottle = false;
     for (ConnectedReplica member : List.copyOf(members.values())) {
       ReplicaProgress progress = member.progress;
-      needsThrottle |= streamIsOurs && throttle.isNeededFor(member, nowMs);
+      needsThrottle |= streamIsOurs && throttle.checkNeededFor(member, nowMs);
       if (progress.tooSlow(settings.outputLimit, log.backlogBytes(), nowMs)) {
         port.logInfo(
             "Replica " + member.describe() + " exceeded its output buffer limit, disconnecting");
@@ -329,7 +329,7 @@ public final class ConnectedReplicas implements Downstream {
           || member.updateStalledMs(nowMs) > settings.timeoutMs) {
         port.logInfo("Disconnecting timed out replica " + member.describe());
         close(member);
-      } else if (progress.isBackup() && isBackupTooSlow(member, nowMs)) {
+      } else if (progress.isBackup() && checkBackupTooSlow(member, nowMs)) {
         port.logWarning("Disconnecting slow backup connection " + member.describe());
         close(member);
       } else if (keepAlive && progress.awaitsPayload()) {
@@ -356,7 +356,7 @@ public final class ConnectedReplicas implements Downstream {
    * Whether a backup client is too slow to keep. A slow backup keeps old values or the log in
    * memory, and blocks other snapshots.
    */
-  private boolean isBackupTooSlow(ConnectedReplica backup, long nowMs) {
+  private boolean checkBackupTooSlow(ConnectedReplica backup, long nowMs) {
     if (backup.progress.state() == ReplicaProgress.State.RECEIVING) {
       boolean isBlocking = fullResyncs.hasWaitingReplica();
       return backup.updateBlockingMs(isBlocking, nowMs) > MAX_SNAPSHOT_WAIT_MS

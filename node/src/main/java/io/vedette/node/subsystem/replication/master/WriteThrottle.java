@@ -36,7 +36,7 @@ final class WriteThrottle {
   }
 
   /** Whether a replica still reads and is near a limit. Called on each tick. */
-  boolean isNeededFor(ConnectedReplica member, long nowMs) {
+  boolean checkNeededFor(ConnectedReplica member, long nowMs) {
     LogReader cursor = member.progress.reader();
     if (cursor == null || member.progress.isBackup() || member.progress.usesLegacySync()) {
       return false;

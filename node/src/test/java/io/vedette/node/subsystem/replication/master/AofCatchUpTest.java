@@ -9,12 +9,15 @@ import io.vedette.node.log.ReplicationLog;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.node.subsystem.aof.backlog.BacklogEvent;
 import io.vedette.node.subsystem.replication.Replication;
+import io.vedette.node.subsystem.replication.ReplicationDirectives;
 import io.vedette.node.subsystem.replication.common.ReplicaLinkMessage;
 import io.vedette.node.subsystem.replication.common.ReplicationMessage;
 import io.vedette.node.subsystem.replication.common.ReplicationPort;
 import io.vedette.node.subsystem.replication.common.ReplicationSettings;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.config.Directives;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.snapshot.KeyspaceSnapshots;
 import java.lang.reflect.Proxy;
@@ -39,7 +42,8 @@ class AofCatchUpTest {
   private final Replication replication = replication();
 
   private Replication replication() {
-    ReplicationSettings settings = new ReplicationSettings();
+    ReplicationSettings settings =
+        ReplicationDirectives.take(new ConfigSet(Directives.of()), new ReplicationSettings());
     settings.backlogBytes = ReplicationLog.MIN_BACKLOG_BYTES;
     Keyspace keyspace = new Keyspace(1, new Random(1), (database, key) -> {});
     return new Replication(

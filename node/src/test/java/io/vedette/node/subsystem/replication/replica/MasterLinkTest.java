@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -42,6 +43,10 @@ class MasterLinkTest {
   private static final String HANDSHAKE = "+PONG\r\n+OK\r\n+OK\r\n+OK\r\n+OK\r\n";
   private static final String SNAPSHOT = "+FULLRESYNC " + "1".repeat(40) + " 0\r\n$100\r\n";
   private static final int NUMBER = 7;
+  private static final Supplier<MasterInput.SnapshotTarget> NO_SNAPSHOT =
+      () -> {
+        throw new OutOfMemoryError("planted");
+      };
 
   private final EventLoops loops = new EventLoops(Transport.NIO, 1, CpuList.ANY);
   private final LoopDispatchers dispatchers = new LoopDispatchers(loops.all());
@@ -64,34 +69,32 @@ class MasterLinkTest {
 
   @Test
   void reportsAnUnexpectedFailureWhileConnecting() {
-    start(null, "", () -> null);
+    // Without an address, the link throws a NullPointerException when it connects.
+    start(null, "", NO_SNAPSHOT);
     assertThat(lost()).contains("unexpected failure");
   }
 
   @Test
   void reportsAnUnexpectedFailureDuringTheHandshake() throws IOException {
     try (ServerSocket master = master()) {
-      start(endpoint(master), null, () -> null);
+      // Without a password object, the handshake throws when it builds the AUTH command.
+      start(endpoint(master), null, NO_SNAPSHOT);
       try (Socket connection = master.accept()) {
         say(connection, HANDSHAKE);
         assertThat(lost()).contains("unexpected failure", "NullPointerException");
-        assertThat(isClosed(connection)).isTrue();
+        awaitClose(connection);
       }
     }
   }
 
   @Test
   void reportsAnUnexpectedFailureWhileLoadingASnapshot() throws IOException {
-    Supplier<MasterInput.SnapshotTarget> targets =
-        () -> {
-          throw new OutOfMemoryError("planted");
-        };
     try (ServerSocket master = master()) {
-      start(endpoint(master), "", targets);
+      start(endpoint(master), "", NO_SNAPSHOT);
       try (Socket connection = master.accept()) {
         say(connection, HANDSHAKE + SNAPSHOT);
         assertThat(lost()).contains("unexpected failure", "planted");
-        assertThat(isClosed(connection)).isTrue();
+        awaitClose(connection);
       }
     }
   }
@@ -107,7 +110,7 @@ class MasterLinkTest {
       try (Socket connection = master.accept()) {
         say(connection, HANDSHAKE + SNAPSHOT + "no snapshot at all");
         assertThat(lost()).startsWith("Failed to load the snapshot from the master");
-        assertThat(isClosed(connection)).isTrue();
+        awaitClose(connection);
       }
     }
   }
@@ -115,7 +118,7 @@ class MasterLinkTest {
   @Test
   void streamsAcknowledgesAndReusesTheBatchThatTheShardReturns() throws IOException {
     try (ServerSocket master = master()) {
-      ActorRef<MasterLink.Message> link = start(endpoint(master), "", () -> null);
+      ActorRef<MasterLink.Message> link = start(endpoint(master), "", NO_SNAPSHOT);
       try (Socket connection = master.accept()) {
         say(connection, HANDSHAKE + "+CONTINUE\r\n*1\r\n$4\r\nPING\r\n");
         CommandBatch first = next(LinkEvent.Stream.class).batch();
@@ -128,7 +131,7 @@ class MasterLinkTest {
         assertThat(List.of(second, next(LinkEvent.Stream.class).batch())).contains(first);
         link.tell(new MasterLink.Stop());
         shard.expectTerminated(link, TIMEOUT);
-        assertThat(isClosed(connection)).isTrue();
+        awaitClose(connection);
       }
     }
   }
@@ -181,15 +184,13 @@ class MasterLinkTest {
     connection.getOutputStream().write(lines.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Discards pending input and returns whether the peer closes the connection. */
-  private static boolean isClosed(Socket connection) {
+  /** Discards input until the peer closes the connection, and throws if that times out. */
+  private static void awaitClose(Socket connection) throws IOException {
+    connection.setSoTimeout((int) TIMEOUT.toMillis());
     try {
-      connection.setSoTimeout((int) TIMEOUT.toMillis());
-      return connection.getInputStream().readAllBytes().length >= 0;
-    } catch (java.net.SocketTimeoutException e) {
-      return false;
-    } catch (IOException e) {
-      return true;
+      connection.getInputStream().readAllBytes();
+    } catch (SocketException _) {
+      // A peer that closes with unread input resets the connection.
     }
   }
 }
