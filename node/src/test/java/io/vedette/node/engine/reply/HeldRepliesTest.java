@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.TestPeer;
 import io.vedette.protocol.confirm.ConfirmPolicy;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.store.command.OrderedSocket;
 import io.vedette.store.command.Session;
 import java.nio.charset.StandardCharsets;
@@ -61,6 +62,18 @@ class HeldRepliesTest {
     held.onStored(20);
     assertThat(leaseless.sent).isEmpty();
     assertThat(leaseless.aborted).isTrue();
+  }
+
+  @Test
+  void aDemotionEndsTheWaitForTheDiskOnlyWithoutALease() {
+    Refusal demoted = Refusal.parse("UNKNOWN demoted");
+    TestPeer peer = new TestPeer(1, "here");
+    hold(peer, "+OK\r\n", 10);
+    held.refuseAll(demoted);
+    assertThat(peer.sent).isEmpty();
+    mayAcknowledge = false;
+    held.refuseAll(demoted);
+    assertThat(peer.sent).isEqualTo("-UNKNOWN demoted\r\n");
   }
 
   @Test

@@ -8,12 +8,15 @@ import io.vedette.node.proxy.local.ProxyHarness;
 import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.RespArrayBuilder;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SlotSet;
+import io.vedette.store.command.ProxySocket;
 import io.vedette.store.event.EventSelection;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.eviction.EvictionPolicy;
 import io.vedette.store.transaction.TransactionRecords;
 import java.lang.reflect.Proxy;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,6 +171,19 @@ class TransactionFaultsTest {
     prepareOnShardB("MULTI", "INCR a", "INCR b", "EXEC");
 
     assertThat(rig.call(other, "INCR b", "INCR {b}behind")).startsWith("-TRYAGAIN").endsWith(":1");
+  }
+
+  @Test
+  void aDemotionAnswersAProxyThatWaitsForALockedKey() {
+    prepareOnShardB("MULTI", "INCR a", "INCR b", "EXEC");
+    ShardRig.Connection proxy = shardB.connect();
+    proxy.client.session().proxy(new ProxySocket("proxy"));
+    assertThat(proxy.send("VEDETTE RESERVE 7 5000 b")).isEqualTo("+OK");
+
+    shardB.inTurn(
+        () -> shardB.transactions.onMasterChanged(Optional.of(new Endpoint("127.0.0.1", 1))));
+
+    assertThat(proxy.take()).isEqualTo(">3 $4 wait :7 :0");
   }
 
   @Test

@@ -42,12 +42,6 @@ public final class Bystanders {
   /** One hash tag in each third of the slots. */
   private static final List<String> TAGS = List.of("{b}", "{c}", "{a}");
 
-  /**
-   * The regression seeds that were found without bystanders, whose traffic would change their runs.
-   */
-  private static final Set<Long> SEEDS_WITHOUT_BYSTANDERS =
-      Set.of(6746398026416L, 91000617L, 91000168L, 1062L, 340L, 1127L, 2469L, 10434L);
-
   private final SimCluster cluster;
   private final SimProxy proxy;
   private final SimProcess host;
@@ -82,9 +76,6 @@ public final class Bystanders {
 
   /** Writes the readers' keys and starts the clients. The cluster must be healthy. */
   public void start() {
-    if (SEEDS_WITHOUT_BYSTANDERS.contains(scheduler.seed())) {
-      return;
-    }
     host.start();
     callForEachTag(tag -> List.of("SET", oldKey(tag), "value"));
     Set<String> shards = new HashSet<>();

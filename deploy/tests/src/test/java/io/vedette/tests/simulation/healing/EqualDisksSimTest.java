@@ -63,6 +63,11 @@ class EqualDisksSimTest {
   }
 
   @Test
+  void excludedReplicasVoteAgainWhenTheDiskOfTheMasterIsFullToo() {
+    run(FEW_SEEDS, EqualDisksSimulation::fillDiskOfMasterLast);
+  }
+
+  @Test
   void writesInFlightAtAFailoverOnFullDisksAreRefused() {
     run(
         FEW_SEEDS,

@@ -17,6 +17,7 @@ import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntSupplier;
 
 /** A default cluster with writers and bystanders, and the faults that affect all its disks. */
 final class EqualDisksSimulation {
@@ -127,6 +128,27 @@ final class EqualDisksSimulation {
       }
       runFor(100);
     }
+  }
+
+  /** Fills a master's disk just after its full replicas are excluded, and awaits their return. */
+  void fillDiskOfMasterLast() {
+    String key = writes.keys().getFirst();
+    Shard shard = cluster.shardOf(key);
+    IntSupplier voters = () -> cluster.shardOf(key).voters().nodes().size();
+    List<List<String>> write = List.of(List.of("SET", "{" + key + "}", "v".repeat(20_000)));
+    note("fill the disks of the replicas of " + shard.name());
+    shard.replicas().forEach(copy -> cluster.node(copy.node()).disk().limitFreeSpace(0));
+    callProxy(write, TIMEOUT_MS);
+    assertThat(scheduler.runUntil(() -> voters.getAsInt() == 1, TIMEOUT_MS))
+        .as("the replicas are excluded")
+        .isTrue();
+
+    note("fill the disk of " + shard.master());
+    cluster.node(shard.master()).disk().limitFreeSpace(0);
+    callProxy(write, TIMEOUT_MS);
+    assertThat(scheduler.runUntil(() -> voters.getAsInt() == shard.copies().size(), TIMEOUT_MS))
+        .as("the replicas vote again")
+        .isTrue();
   }
 
   /** Fills the disk of one master, until that has handed over. */

@@ -17,9 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * Checks that a master which hands over or stops does not stall clients for a failed peer or disk.
- */
+/** Checks that a master which stops does not stall clients for a failed replica. */
 @ExtendWith(QuietServerLogs.class)
 class DepartingMasterSimTest {
   private static final long TIMEOUT_MS = 60_000;
@@ -30,26 +28,6 @@ class DepartingMasterSimTest {
   private final SimProcess host = new SimProcess(network, "clients");
   private SimCluster cluster;
   private SimNode master;
-
-  @Test
-  void readsFollowAHandoverFromAMasterWhoseDiskHangs() {
-    start("confirm-writes no appendfsync always");
-    master.setDiskHung(true);
-
-    handOverDuringAWrite();
-
-    assertThat(call(proxy(), "GET other")).contains(new Reply.Text("value"));
-  }
-
-  @Test
-  void readsFollowAHandoverFromAMasterThatTheProxyCannotReach() {
-    start("confirm-writes majority");
-    network.partition(master, cluster.proxies());
-
-    handOverDuringAWrite();
-
-    assertThat(call(proxy(), "GET other")).contains(new Reply.Text("value"));
-  }
 
   @Test
   void aShutdownDoesNotPauseWritesForReplicasThatHaveLongBeenSilent() {
@@ -79,14 +57,6 @@ class DepartingMasterSimTest {
     assertThat(call(proxy(), "SET other value")).contains(new Reply.Text("OK"));
     scheduler.runFor(1_000);
     master = cluster.node(shard().master());
-  }
-
-  private void handOverDuringAWrite() {
-    new SimRespConnection(host, proxy()).send(List.of(command("INCR counter")), _ -> {});
-    scheduler.runFor(5);
-    cluster.sentinels().getFirst().requestFailover(shard().name());
-    assertThat(scheduler.runUntil(() -> !shard().master().equals(master.host()), TIMEOUT_MS))
-        .isTrue();
   }
 
   private Optional<Reply> call(Endpoint server, String line) {

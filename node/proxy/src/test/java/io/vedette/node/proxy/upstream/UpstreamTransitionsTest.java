@@ -185,6 +185,17 @@ class UpstreamTransitionsTest {
   }
 
   @Test
+  void aRepeatableCommandDoesNotWaitForAMasterThatIsCutOffDuringAHandover() {
+    FakeLink old = send("GET a");
+    handOver(2);
+    assertThat(old.closed).isFalse();
+    proxy.advance(UpstreamConnection.DRAIN_TIMEOUT_MS + 10);
+    assertThat(old.closed).isTrue();
+    proxy.accept();
+    assertThat(proxy.link(0).received()).isEqualTo("GET a");
+  }
+
+  @Test
   void aPopThatFollowsTheReportOfACanceledHandoverIsDelivered() {
     client.send("BLPOP a 0");
     proxy.accept();
