@@ -13,6 +13,7 @@ import io.vedette.cluster.local.ClusterOptions.Setting;
 import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.DurabilityPreset;
 import io.vedette.cluster.local.HostConfiguration;
+import io.vedette.cluster.local.KeptSettings;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.local.PreviousCluster;
 import io.vedette.cluster.local.PreviousCluster.Shape;
@@ -95,8 +96,14 @@ public final class LocalClusterCommands {
         description =
             "Set a configuration directive on the nodes. proxy-* directives apply to the"
                 + " proxy, backup-*, *-after-milliseconds and failover-timeout to the sentinels, and"
-                + " requirepass to all processes. Repeatable.")
+                + " requirepass to all processes. Later starts keep it. Repeatable.")
     private List<String> settings = new ArrayList<>();
+
+    @Option(
+        names = "--unset",
+        paramLabel = "DIRECTIVE",
+        description = "Remove a directive that an earlier --set has set. Repeatable.")
+    private List<String> unset = new ArrayList<>();
 
     @Option(names = "--cache", description = DurabilityPreset.CACHE_HELP)
     private boolean isCache;
@@ -165,6 +172,7 @@ public final class LocalClusterCommands {
       if (Stream.of(nodes, shards, replicas, sentinels, zones, port, database)
               .anyMatch(Objects::nonNull)
           || !settings.isEmpty()
+          || !unset.isEmpty()
           || isCache
           || !standby.directives().isEmpty()) {
         tell("ignoring the cluster options; to change them, run 'vedette down' first");
@@ -182,7 +190,9 @@ public final class LocalClusterCommands {
     private int start(LocalCluster cluster, Optional<KeyPlacement> placement) {
       PrintStream out = System.out;
       Optional<PreviousCluster> former = PreviousCluster.in(cluster.dir());
-      ClusterOptions options = options(former, placement).withDefaults(durability(former));
+      ClusterOptions options =
+          options(former, placement, settings(cluster.dir(), former))
+              .withDefaults(durability(former));
       if (isCache) {
         former.flatMap(previous -> previous.cacheWarning(options)).ifPresent(out::println);
       }
@@ -238,15 +248,28 @@ public final class LocalClusterCommands {
       }
     }
 
+    /** Returns the settings of this start, and reports those that come from earlier starts. */
+    private List<Setting> settings(Path dir, Optional<PreviousCluster> former) {
+      List<String> removed = unset.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
+      List<Setting> all = new ArrayList<>(KeptSettings.replacements(removed));
+      settings.stream().map(Setting::parse).forEach(all::add);
+      standby.directives().forEach((name, value) -> all.add(new Setting(name, value)));
+      KeptSettings kept =
+          former.map(it -> KeptSettings.in(dir, it).except(all, removed)).orElse(KeptSettings.NONE);
+      if (!kept.settings().isEmpty()) {
+        tell("keeping earlier settings: " + kept.names() + " (remove one with --unset)");
+      }
+      all.addAll(0, kept.settings());
+      return all;
+    }
+
     /** Omitted options keep their values from the previous start. */
     private ClusterOptions options(
-        Optional<PreviousCluster> former, Optional<KeyPlacement> placement) {
+        Optional<PreviousCluster> former, Optional<KeyPlacement> placement, List<Setting> all) {
       Optional<Shape> shape = former.map(PreviousCluster::shape);
       Optional<Integer> knownShards = shape.map(Shape::shards).or(standby::archivedShards);
       ClusterOptions usual = ClusterOptions.defaults();
       int wantedNodes = or(nodes, shape.map(Shape::nodes), usual.nodes());
-      List<Setting> all = new ArrayList<>(settings.stream().map(Setting::parse).toList());
-      standby.directives().forEach((name, value) -> all.add(new Setting(name, value)));
       return new ClusterOptions(
           wantedNodes,
           or(shards, knownShards, usual.shards()),

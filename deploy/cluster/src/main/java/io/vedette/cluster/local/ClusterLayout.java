@@ -8,6 +8,7 @@ import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.cluster.process.FreePorts;
 import io.vedette.cluster.process.ProcessId;
+import io.vedette.runtime.config.ConfigTokenizer;
 import io.vedette.transport.ConnectionDirectives;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,13 @@ import java.util.stream.IntStream;
  */
 public record ClusterLayout(ClusterOptions options, List<ClusterMember> members) {
   static final String REPLICA_PORT = "proxy-replica-port";
+
+  /** A local cluster is for development, so its writes do not wait for the disk. */
+  static final List<Setting> NODE_DEFAULTS =
+      List.of(new Setting("shutdown-on-sigterm", "save"), new Setting("appendfsync", "everysec"));
+
+  /** The directives whose value is one argument, even with spaces. */
+  private static final List<String> SINGLE_ARGUMENT = List.of("requirepass", "standby-of");
 
   private static final int SENTINEL_PORTS_PER_CLUSTER = 10;
 
@@ -85,8 +93,7 @@ public record ClusterLayout(ClusterOptions options, List<ClusterMember> members)
       members.add(member(ports, ProcessRole.NODE, name, port, before));
     }
     members.add(member(ports, ProcessRole.PROXY, "proxy-1", proxyPort, last.get("proxy-1")));
-    ClusterOptions placed =
-        former.flatMap(PreviousCluster::cpuList).map(options::withDefault).orElse(options);
+    ClusterOptions placed = options;
     // An upgrade changes no setting, so an existing cluster opens no further port.
     int replicaPort = former.map(PreviousCluster::replicaPort).orElse(0);
     if (former.isEmpty() || replicaPort != 0) {
@@ -234,9 +241,9 @@ public record ClusterLayout(ClusterOptions options, List<ClusterMember> members)
       case NODE -> {
         lines.add("dir " + quoted(member.dataDir(dir).toString()));
         options.password().ifPresent(password -> lines.add("masterauth " + quoted(password)));
-        if (!options.sets("shutdown-on-sigterm")) {
-          lines.add("shutdown-on-sigterm save");
-        }
+        NODE_DEFAULTS.stream()
+            .filter(setting -> !options.sets(setting.directive()))
+            .forEach(setting -> lines.add(line(setting)));
       }
       case SENTINEL -> {
         lines.add("dir " + quoted(member.dataDir(dir).toString()));
@@ -265,7 +272,7 @@ public record ClusterLayout(ClusterOptions options, List<ClusterMember> members)
     }
     for (Setting setting : options.settings()) {
       if (setting.appliesTo(member.role()) || options.isClosed() && setting.isTlsSetting()) {
-        lines.add(setting.directive() + " " + value(setting));
+        lines.add(line(setting));
       }
     }
     return lines;
@@ -289,14 +296,22 @@ public record ClusterLayout(ClusterOptions options, List<ClusterMember> members)
         .collect(Collectors.joining(" "));
   }
 
-  /**
-   * A value with spaces is several arguments, as in redis.conf. A password or path is always one.
-   */
-  private static String value(Setting setting) {
-    return setting.value().isEmpty()
-            || List.of("requirepass", "standby-of").contains(setting.directive())
-        ? quoted(setting.value())
-        : setting.value();
+  /** A value with spaces is several arguments, as in redis.conf. */
+  private static String line(Setting setting) {
+    boolean isOneArgument =
+        setting.value().isEmpty() || SINGLE_ARGUMENT.contains(setting.directive());
+    return setting.directive() + " " + (isOneArgument ? quoted(setting.value()) : setting.value());
+  }
+
+  /** Returns the setting for which {@link #configuration} writes this line. */
+  static Setting parseLine(String line) {
+    String[] parts = line.split("\\s+", 2);
+    String directive = parts[0].toLowerCase(Locale.ROOT);
+    String value = parts.length == 2 ? parts[1] : "";
+    if (value.equals(quoted("")) || SINGLE_ARGUMENT.contains(directive)) {
+      value = ConfigTokenizer.split(value).map(words -> String.join(" ", words)).orElse(value);
+    }
+    return new Setting(directive, value);
   }
 
   private static String quoted(String text) {

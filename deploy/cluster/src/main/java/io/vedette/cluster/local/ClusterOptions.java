@@ -45,6 +45,8 @@ public record ClusterOptions(
   private static final Set<String> LAYOUT_DIRECTIVES =
       Set.of(
           "name",
+          "database",
+          "together",
           "bind",
           "port",
           "port-base",
@@ -63,7 +65,7 @@ public record ClusterOptions(
   private static final List<String> REQUIRED_TLS_DIRECTIVES =
       List.of("tls-cert-file", "tls-key-file", "tls-ca-cert-file");
 
-  private static final Setting CLOSED = new Setting("port", "0");
+  static final Setting CLOSED = new Setting("port", "0");
 
   private static final Set<String> SENTINEL_DIRECTIVES =
       Set.of(
@@ -104,6 +106,11 @@ public record ClusterOptions(
       require(text.lines().count() == 1, "--set takes a value of one line");
       return new Setting(
           text.substring(0, equals).strip().toLowerCase(Locale.ROOT), text.substring(equals + 1));
+    }
+
+    /** Returns whether {@code up} derives this setting from its other options. */
+    boolean isManaged() {
+      return LAYOUT_DIRECTIVES.contains(directive) && !equals(CLOSED);
     }
 
     /** Returns whether this is a TLS directive other than the port, which the layout chooses. */
@@ -164,7 +171,7 @@ public record ClusterOptions(
       require(
           !setting.directive().equals("together"), "--set together is not allowed: use --together");
       require(
-          setting.equals(CLOSED) || !LAYOUT_DIRECTIVES.contains(setting.directive()),
+          !setting.isManaged(),
           "--set " + setting.directive() + " is not allowed: 'up' manages this directive");
     }
   }

@@ -21,6 +21,7 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -220,6 +221,7 @@ public final class LocalCluster {
 
   private ClusterStateFile reviveAndAwait(Timeout timeout, Consumer<String> progress) {
     ClusterStateFile state = require();
+    restrictToOwner(progress);
     // An exiting process may hang on its disk, so the others are restarted first.
     Map<Boolean, List<Running>> byLiveness =
         state.processes().stream().collect(Collectors.partitioningBy(it -> it.id().isAlive()));
@@ -300,6 +302,7 @@ public final class LocalCluster {
   private ClusterStateFile startAndAwait(
       ClusterOptions options, Timeout timeout, Consumer<String> progress) throws IOException {
     refuseRunningOriginal();
+    restrictToOwner(progress);
     stopLeftovers(progress);
     Optional<PreviousCluster> former = PreviousCluster.in(dir);
     former.ifPresent(previous -> previous.requireName(options.database(), dir));
@@ -321,6 +324,16 @@ public final class LocalCluster {
           ClusterLayout.choose(options, firstSentinelPort, FreePorts.search(claims), former, last);
       layout.write(dir, progress);
       return start(options, layout, timeout, progress);
+    }
+  }
+
+  /** Only warns, because the root of a mounted volume can belong to another user. */
+  private void restrictToOwner(Consumer<String> progress) {
+    try {
+      Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwx------"));
+    } catch (IOException e) {
+      progress.accept(
+          "warning: cannot set mode 0700, so other users may read the data: " + e.getMessage());
     }
   }
 

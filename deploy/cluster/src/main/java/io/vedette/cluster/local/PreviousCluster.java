@@ -9,9 +9,6 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.process.ClusterMember;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.runtime.config.ConfigTokenizer;
-import io.vedette.runtime.config.InvalidValueException;
-import io.vedette.transport.CpuAffinity;
-import io.vedette.transport.CpuList;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -32,7 +29,6 @@ import java.util.TreeMap;
  * @param zones the number of availability zones; 0 for none
  * @param durability the settings of a {@link DurabilityPreset}, which the next start keeps
  * @param replicaPort the proxy's read-only port; 0 for none
- * @param cpuList the CPU affinity of the event loops, which the next start keeps
  */
 public record PreviousCluster(
     Shape shape,
@@ -41,8 +37,7 @@ public record PreviousCluster(
     int zones,
     List<ClusterOptions.Setting> durability,
     String database,
-    int replicaPort,
-    Optional<ClusterOptions.Setting> cpuList) {
+    int replicaPort) {
   private static final String CONFIG = ".conf";
   private static final String OFF = "no";
 
@@ -182,8 +177,7 @@ public record PreviousCluster(
               LocalZones.count(configurations.values()),
               durability,
               told.getOrDefault("database", DatabaseName.DEFAULT.text()),
-              replicaPort(configurations),
-              cpuList(configurations)));
+              replicaPort(configurations)));
     } catch (NullPointerException | NumberFormatException e) {
       throw new ClusterException(
           "config/"
@@ -209,23 +203,6 @@ public record PreviousCluster(
             .getOrDefault("proxy-1", Map.of())
             .getOrDefault(ClusterLayout.REPLICA_PORT, "");
     return port.matches("\\d{1,5}") && Integer.parseInt(port) <= 65535 ? Integer.parseInt(port) : 0;
-  }
-
-  private static Optional<ClusterOptions.Setting> cpuList(
-      Map<String, Map<String, String>> configurations) {
-    String directive = CpuList.SERVER_CPULIST.name();
-    return Optional.ofNullable(configurations.getOrDefault("proxy-1", Map.of()).get(directive))
-        .filter(PreviousCluster::hasUsableCpu)
-        .map(value -> new ClusterOptions.Setting(directive, value));
-  }
-
-  /** The directory may have moved to a machine or container with other CPUs. */
-  private static boolean hasUsableCpu(String list) {
-    try {
-      return CpuAffinity.rejectionReason(CpuList.parse(list)) == null;
-    } catch (InvalidValueException _) {
-      return false;
-    }
   }
 
   private static Optional<ClusterMember> member(String name, Map<String, String> directives) {

@@ -86,6 +86,14 @@ class ClusterOptionsTest {
     assertThat(configuration(layout, "proxy-1")).contains("port 6379", "control-port 13300");
   }
 
+  @ParameterizedTest
+  @CsvSource({"maxmemory=1gb, everysec", "appendfsync=always, always"})
+  void nodesFsyncEverySecondUnlessTheUserSetsAPolicy(String setting, String policy) {
+    assertThat(configuration(layout(withSettings(setting)), "node-1"))
+        .filteredOn(line -> line.startsWith("appendfsync"))
+        .containsExactly("appendfsync " + policy);
+  }
+
   @Test
   void anEditedFileIsSavedAndReportedBeforeItIsReplaced(@TempDir Path dir) throws IOException {
     ClusterLayout layout = layout(withSettings());

@@ -206,25 +206,4 @@ class PreviousClusterTest {
     }
     assertThat(chooseWithReplicaPort("0").options().lastValue("proxy-replica-port")).contains("0");
   }
-
-  @Test
-  void onlyAClusterThatWasPinnedStaysPinned() {
-    assertThat(cpuListAfter(Optional.empty())).isEmpty();
-    assertThat(cpuListAfter(pinnedTo("0-1023"))).contains("0-1023");
-    assertThat(cpuListAfter(pinnedTo("1023"))).as("no such CPU").isEmpty();
-    assertThat(cpuListAfter(pinnedTo("x"))).isEmpty();
-    assertThat(cpuListAfter(pinnedTo(""))).contains("");
-  }
-
-  private static Optional<PreviousCluster> pinnedTo(String cpuList) {
-    Map<String, Map<String, String>> configurations = new HashMap<>(WRITTEN);
-    configurations.put("proxy-1", Map.of("server_cpulist", cpuList));
-    return PreviousCluster.of(configurations, true);
-  }
-
-  private static Optional<String> cpuListAfter(Optional<PreviousCluster> former) {
-    return ClusterLayout.choose(ClusterOptions.defaults(), 21_001, FreePorts.search(), former)
-        .options()
-        .lastValue("server_cpulist");
-  }
 }

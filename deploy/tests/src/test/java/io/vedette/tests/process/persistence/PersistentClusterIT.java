@@ -20,6 +20,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -38,7 +39,7 @@ class PersistentClusterIT {
   @Test
   void upRestoresTheStateSavedByDown() throws IOException {
     String port = Integer.toString(Servers.ports(1));
-    succeed("up", "--port", port, "--nodes", "2", "--shards", "1", "--sentinels", "1");
+    succeed("up", "--port", port, "--nodes", "2", "--sentinels", "1", "--set=maxclients=321");
     assertThat(Servers.call(proxy(), "SET", "kept", "1")).isEqualTo(new Reply.Text("OK"));
     assertThat(Servers.call(proxy(), "CONFIG", "SET", "slowlog-max-len", "77"))
         .isEqualTo(new Reply.Text("OK"));
@@ -79,6 +80,7 @@ class PersistentClusterIT {
 
   private void portsThatAreTakenAreReplaced() throws IOException {
     ProcessId saving = interruptDownWhileANodeSaves();
+    Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwxr-xr-x"));
     int port = portOf("node-1", "port-base");
     int control = portOf("sentinel-1", "control-port");
     try (ServerSocket one = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
@@ -88,6 +90,9 @@ class PersistentClusterIT {
       assertThat(saving.isAlive()).isFalse();
     }
     assertThat(portOf("node-1", "port-base")).isNotEqualTo(port);
+    assertThat(Files.readAllLines(dir.resolve("config/node-1.conf"))).contains("maxclients 321");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(dir)))
+        .isEqualTo("rwx------");
     assertThat(Servers.call(proxy(), "GET", "kept")).isEqualTo(new Reply.Text("1"));
     assertThat(Servers.call(proxy(), "CONFIG", "GET", "slowlog-max-len").items())
         .contains(new Reply.Text("77"));
