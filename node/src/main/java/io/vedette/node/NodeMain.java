@@ -1,5 +1,6 @@
 package io.vedette.node;
 
+import io.vedette.node.machine.CompilerPriority;
 import io.vedette.node.machine.ProcessMemoryLimit;
 import io.vedette.node.machine.SoftHeapLimit;
 import io.vedette.node.process.NodeProcess;
@@ -53,6 +54,7 @@ public final class NodeMain {
             }
             default -> throw new ConfigException("usage: server|node|proxy ...");
           };
+      CompilerPriority.lower();
       WarmUp.start(process);
     } catch (Exception | Error e) {
       StartupFailure.exit(role, e);

@@ -131,7 +131,6 @@ public final class MemberReleases {
         || old.values().stream().anyMatch(it -> nowMs - it.heardMs < Members.FRESH_MS);
   }
 
-
   /** Describes the running processes that are too old for the committed level. */
   public List<Problem> refusedProcesses(long nowMs) {
     return old.values().stream()

@@ -154,6 +154,18 @@ public final class Libc {
     }
   }
 
+  public static int setpriority(int kind, int id, int nice) {
+    class Bound {
+      static final MethodHandle HANDLE =
+          bind("setpriority", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT);
+    }
+    try {
+      return (int) Bound.HANDLE.invokeExact(kind, id, nice);
+    } catch (Throwable e) {
+      throw unchecked(e);
+    }
+  }
+
   public static int setsid() {
     class Bound {
       static final MethodHandle HANDLE = bind("setsid", JAVA_INT);
