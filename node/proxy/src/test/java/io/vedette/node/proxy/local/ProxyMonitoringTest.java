@@ -43,8 +43,8 @@ class ProxyMonitoringTest {
 
   @Test
   void numsubAsksOnlyTheShardsOfItsChannels() {
-    proxy.exchange(client, "PUBSUB NUMSUB bar", 0, "*2|$3|bar|:4");
-    assertThat(client.send("PUBSUB NUMSUB").replies()).isEqualTo("*2|$3|bar|:4|*0");
+    proxy.exchange(client, "PUBSUB NUMSUB {bar}", 0, "*2|$5|{bar}|:4");
+    assertThat(client.send("PUBSUB NUMSUB").replies()).isEqualTo("*2|$5|{bar}|:4|*0");
   }
 
   @Test
