@@ -33,14 +33,18 @@ public final class CopyMetrics {
    * Returns the metrics of a process that hosts these copies.
    *
    * @param ofParts the metric definitions of the subsystems
+   * @param showsKeys whether to include the metrics whose labels are key names
    */
-  public static MetricSet of(List<CopyStatsSnapshot> copies, String ofParts) {
+  public static MetricSet of(List<CopyStatsSnapshot> copies, String ofParts, boolean showsKeys) {
     CopyMetrics metrics = new CopyMetrics(new MetricSet(), MetricNames.entries(ofParts));
     metrics.out.gauge("redis_up", "Whether every shard copy in the process responds", 1);
     if (!copies.isEmpty()) {
       metrics.numbers(MetricNames.OF_PROCESS, copies.getFirst(), new String[0]);
     }
     copies.forEach(metrics::copy);
+    if (showsKeys) {
+      copies.forEach(metrics::hotKeys);
+    }
     JvmMetrics.collect(metrics.out);
     return metrics.out;
   }
@@ -118,6 +122,9 @@ public final class CopyMetrics {
                     labels(copy, "err", code)));
     commands(copy);
     background(copy);
+  }
+
+  private void hotKeys(CopyStatsSnapshot copy) {
     hotKeys(copy, "vedette_hot_key_cpu_seconds", "CPU time", copy.hotKeys().byCpuMicros(), 1e-6);
     hotKeys(copy, "vedette_hot_key_network_bytes", "Traffic", copy.hotKeys().byNetBytes(), 1);
   }

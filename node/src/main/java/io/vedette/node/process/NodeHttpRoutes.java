@@ -105,9 +105,12 @@ public final class NodeHttpRoutes {
         .get(
             "/metrics",
             WebRoutes.Audience.READERS,
-            _ ->
+            request ->
                 web.stats()
-                    .thenApply(copies -> CopyMetrics.of(copies, CopySubsystems.metrics()))
+                    .thenApply(
+                        copies ->
+                            CopyMetrics.of(
+                                copies, CopySubsystems.metrics(), Dashboard.maySeeKeys(request)))
                     .thenCompose(
                         metrics ->
                             proxy

@@ -3,6 +3,7 @@ package io.vedette.node.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.stats.CommandStats;
+import io.vedette.node.stats.HotKeys;
 import io.vedette.node.stats.KeyCount;
 import io.vedette.node.stats.ReplicaPosition;
 import io.vedette.protocol.command.CommandSpec;
@@ -12,6 +13,7 @@ import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.stats.LatencyHistograms;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the Prometheus metrics of a process's shard copies. */
@@ -37,7 +39,18 @@ class CopyMetricsTest {
 
   private static String told(CopyStatsSnapshot... copies) {
     return new String(
-        CopyMetrics.of(List.of(copies), OF_PARTS).answer().body(), StandardCharsets.UTF_8);
+        CopyMetrics.of(List.of(copies), OF_PARTS, false).answer().body(), StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void hotKeysAreExportedOnlyWithPermission() {
+    CopyStatsSnapshot copy = copy("", "master");
+    copy.hotKeys(() -> new HotKeys(Map.of("token:1", 5L), Map.of("token:2", 7L)));
+
+    assertThat(told(copy)).contains("redis_up").doesNotContain("token:");
+    assertThat(CopyMetrics.of(List.of(copy), OF_PARTS, true).answer().body())
+        .asString(StandardCharsets.UTF_8)
+        .contains("token:1", "token:2");
   }
 
   @Test

@@ -59,7 +59,7 @@ public final class Dashboard {
             "/slow.json",
             WebRoutes.Audience.READERS,
             request ->
-                may(request, SLOW_LOG, "SLOWLOG", "GET")
+                maySeeKeys(request)
                     ? source.slowCommands().thenApply(Dashboard::json)
                     : refused("SLOWLOG GET"))
         .get("/login", WebRoutes.Audience.ALL, Dashboard::login)
@@ -122,7 +122,12 @@ public final class Dashboard {
         at,
         request.user().map(User::name).orElse(""),
         may(request, FAILOVER, "SENTINEL", "FAILOVER", ""),
-        may(request, SLOW_LOG, "SLOWLOG", "GET"));
+        maySeeKeys(request));
+  }
+
+  /** Whether the response may contain key names or the arguments of commands. */
+  public static boolean maySeeKeys(WebRequest request) {
+    return may(request, SLOW_LOG, "SLOWLOG", "GET");
   }
 
   private static boolean may(WebRequest request, CommandSpec spec, String... words) {
