@@ -8,7 +8,7 @@ import java.util.List;
 public final class ControlDirectives {
   /** Whether unauthenticated peers are admitted. */
   public enum Openness {
-    /** Only if no secret is configured. */
+    /** Only if no secret is configured, which requires a control port on a loopback address. */
     UNLESS_SECRET,
     YES,
     /** The process does not start without a secret. */

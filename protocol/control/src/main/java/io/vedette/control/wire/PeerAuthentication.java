@@ -10,20 +10,15 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Authenticates peers on the control plane. Processes that share a secret prove it to each other
  * with {@link MemberTls}, and peers that cannot are rejected.
  *
- * <p>With {@code control-open yes}, or without a secret, every peer is admitted. A warning is
- * logged if there is no secret, other machines can reach the port, and {@code control-open yes} is
- * not set.
+ * <p>With {@code control-open yes}, or without a secret, every peer is admitted. A port that other
+ * machines can reach needs a secret or {@code control-open yes}.
  */
 public final class PeerAuthentication {
-  private static final Logger LOG = LoggerFactory.getLogger("Control");
-
   private static final String HOW_TO_CLOSE =
       "Create a secret with (umask 077; openssl rand -hex 32 > FILE) and set"
           + " 'control-secret-file' to a copy of that file in every process of the database";
@@ -65,13 +60,14 @@ public final class PeerAuthentication {
       throw new ConfigException("'control-open no' requires a secret. " + HOW_TO_CLOSE);
     }
     if (openness != Openness.YES && !BindAddress.areLoopback(bind.subList(0, 1))) {
-      LOG.warn(
-          "The control port on {} is reachable from other machines without"
-              + " authentication, so anyone who can connect to it can change the topology. {}."
-              + " If only the cluster's machines can reach that address, set 'control-open yes'"
-              + " instead",
-          bind.getFirst(),
-          HOW_TO_CLOSE);
+      throw new ConfigException(
+          "the control port on "
+              + bind.getFirst()
+              + " needs a secret, because any process that connects to it could read the passwords"
+              + " and change the topology. "
+              + HOW_TO_CLOSE
+              + ". If only the cluster's machines can reach that address, or to add a secret to a"
+              + " running cluster, set 'control-open yes'");
     }
     return ALL;
   }

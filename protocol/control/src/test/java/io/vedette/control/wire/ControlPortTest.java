@@ -324,12 +324,16 @@ class ControlPortTest {
   }
 
   @Test
-  void withoutASecretThePortIsOpenUnlessControlOpenIsNo() throws Exception {
+  void withoutASecretThePortIsOpenOnlyOnLoopbackOrWithControlOpenYes() throws Exception {
     List<String> anywhere = List.of("*");
-    assertThat(PeerAuthentication.of("", Openness.UNLESS_SECRET, "db", anywhere).isOpen()).isTrue();
+    List<String> local = List.of("127.0.0.1", "*");
+    assertThat(PeerAuthentication.of("", Openness.UNLESS_SECRET, "db", local).isOpen()).isTrue();
+    assertThatThrownBy(() -> PeerAuthentication.of("", Openness.UNLESS_SECRET, "db", anywhere))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContainingAll("control-secret-file", "control-open yes");
     assertThat(PeerAuthentication.of("", Openness.YES, "db", anywhere).isOpen()).isTrue();
     assertThat(members.isOpen()).isFalse();
-    assertThatThrownBy(() -> PeerAuthentication.of("", Openness.NO, "db", anywhere))
+    assertThatThrownBy(() -> PeerAuthentication.of("", Openness.NO, "db", local))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining("control-secret-file");
   }
