@@ -347,6 +347,7 @@ public final class NodeProcess {
                         () -> {}),
                     listener);
               };
+          DefaultFsyncPolicy fsyncPolicy = new DefaultFsyncPolicy(host.config());
           ActorRef<NodeActor.Command> node =
               context.spawn(
                   NodeActor.create(
@@ -361,6 +362,7 @@ public final class NodeProcess {
                       topology -> {
                         controlTransport.setDatabaseId(topology.databaseId());
                         host.web().onTopology(topology);
+                        fsyncPolicy.onFeatureLevel(topology.featureLevel());
                       }),
                   Role.NODE.actorName());
           context.watch(node);

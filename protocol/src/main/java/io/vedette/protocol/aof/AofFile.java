@@ -14,6 +14,11 @@ public record AofFile(String name, long sequence, Kind kind) {
   /** The prefix of a file's name until the file is complete. */
   public static final String TEMPORARY = "temp-";
 
+  /**
+   * The empty file in an AOF's directory which states that the AOF has every acknowledged write.
+   */
+  public static final String FSYNC_PROMISE = "fsync-promise";
+
   private static final Pattern NUMBERED =
       Pattern.compile("(.+)\\.([1-9]\\d{0,17})\\.(base|incr)\\.(rdb|aof)");
   private static final Pattern NAMED_TEMPORARY =

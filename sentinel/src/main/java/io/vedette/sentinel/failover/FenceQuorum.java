@@ -20,9 +20,10 @@ import java.util.stream.Stream;
  *
  * <p>A confirmed write is on a majority of the voters. If half of the voters are {@linkplain
  * ReplicationProgress#isTrusted trusted}, one of them has it. After a power failure, the files of
- * half of the voters have it too, unless it was not yet synced. The election then gives the other
- * voters time to return. Without such files, any copy may be the write's last holder, so the
- * election waits for every copy that may hold data.
+ * half of the voters have it too, unless it was not yet synced. Without the voters' {@linkplain
+ * ReplicationProgress#hasFsyncPromise promise} that it was, the election gives the other voters
+ * time to return. Without such files, any copy may be the write's last holder, so the election
+ * waits for every copy that may hold data.
  */
 public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard shard) {
   public enum Verdict {
@@ -63,7 +64,9 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
     boolean trustsFiles = majorityElectionAfterMs > 0;
     // A copy that is loading or busy will answer.
     boolean areAllDown = absent.stream().allMatch(CopyFailureDetector::isAbsent);
-    if (areConfirmedWritesFsynced(answers, trustsFiles || absent.isEmpty())
+    boolean mayTrustFiles = trustsFiles || absent.isEmpty();
+    if ((areConfirmedWritesFsynced(answers, mayTrustFiles)
+            || mayTrustFiles && hasPromiseQuorum(answers))
         && (areAllDown || !hasUnverifiedLoneVoter())) {
       return Verdict.FSYNCED;
     }
@@ -111,6 +114,28 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
                       case MAJORITY_DISK -> trustsFiles || voters == 1;
                       case NO, REPLICA, DISK, MAJORITY -> false;
                     });
+  }
+
+  /**
+   * Returns whether each confirmed write was acknowledged by a voter that has answered, and that
+   * still has all such writes. Half of the voters suffice if their data is of the current epoch. In
+   * an earlier one, the voters may have been others.
+   */
+  private boolean hasPromiseQuorum(List<Answer> answers) {
+    Voters voters = shard.voters();
+    List<Answer> complete =
+        answers.stream().filter(it -> isTrusted(it) || hasKeptPromise(it)).toList();
+    long current = complete.stream().filter(it -> it.progress.dataEpoch() >= shard.epoch()).count();
+    boolean isMajority = complete.size() > 1 && 2 * complete.size() > voters.nodes().size();
+    return (isMajority || current >= voters.half() && hasMajorityRecovered(answers))
+        && !lacksSoloWrites(answers);
+  }
+
+  private boolean hasKeptPromise(Answer answer) {
+    return answer.progress.hasFsyncPromise()
+        && shard.voters().contains(answer.node)
+        && policy(answer).countsCopies()
+        && hasOwnAof(answer);
   }
 
   /**
@@ -196,7 +221,8 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
   boolean hasCompleteMaster(List<Answer> answers) {
     return answers.stream()
         .filter(it -> it.node.equals(shard.master()))
-        .anyMatch(it -> isTrusted(it) || policy(it).wantsDisk() && hasOwnAof(it));
+        .anyMatch(
+            it -> isTrusted(it) || hasKeptPromise(it) || policy(it).wantsDisk() && hasOwnAof(it));
   }
 
   private long trusted(List<Answer> answers) {

@@ -59,7 +59,7 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
           : shard.withVoters(voters.changingTo(Set.of()));
     }
     InSyncReport inSync = master.condition().inSync();
-    Set<String> available = available(shard, inSync);
+    Set<String> available = available(shard, master);
     if (inSync.minCopies() > 0
         && available.size() >= inSync.minCopies()
         && available.size() < voters.nodes().size()
@@ -89,7 +89,8 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
    * unless its failure is certain and blocks writes. A voter that is creating its AOF is excluded
    * only if it blocks writes.
    */
-  private Set<String> available(Shard shard, InSyncReport inSync) {
+  private Set<String> available(Shard shard, HealthReport master) {
+    InSyncReport inSync = master.condition().inSync();
     ReplicaFailureDetector detector = copies.monitor().replicas();
     Set<String> available = new TreeSet<>(shard.voters().nodes());
     available.removeIf(
@@ -101,8 +102,23 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
         case DOWN, DISK -> running.remove(replica.node());
         case NONE, OUTDATED, DISCONNECTED -> {}
       }
+      if (waitsForStalledDisk(shard, master, replica.node())) {
+        running.remove(replica.node());
+      }
     }
     return 2 * running.size() > shard.voters().nodes().size() ? available : running;
+  }
+
+  /** If the master's disk is slow too, an exclusion would only cost redundancy. */
+  private boolean waitsForStalledDisk(Shard shard, HealthReport master, String node) {
+    return master.condition().disk() == DiskHealth.OK
+        && master.condition().inSync().lagging().contains(node)
+        && copies
+            .monitor()
+            .liveReport(shard, node)
+            .filter(it -> it.progress().hasFsyncPromise())
+            .filter(it -> it.condition().disk() == DiskHealth.STALLED)
+            .isPresent();
   }
 
   /**

@@ -399,6 +399,7 @@ public final class CoreViews implements SentinelViews {
   public FailureModel failureModel() {
     Set<Endpoint> usable = new HashSet<>();
     Set<Endpoint> electable = new HashSet<>();
+    Set<Endpoint> fsyncing = new HashSet<>();
     for (Shard shard : topology().shards()) {
       for (CopyLocation copy : shard.copies()) {
         CopyView view = look(shard, copy.node());
@@ -406,6 +407,9 @@ public final class CoreViews implements SentinelViews {
           usable.add(copy.endpoint());
           if (view.report().orElseThrow().priority() > 0) {
             electable.add(copy.endpoint());
+          }
+          if (view.report().orElseThrow().progress().hasFsyncPromise()) {
+            fsyncing.add(copy.endpoint());
           }
         }
       }
@@ -415,6 +419,7 @@ public final class CoreViews implements SentinelViews {
         processes(),
         usable,
         electable,
+        fsyncing,
         Math.max(monitor.electorate().quorum(), monitor.electorate().majority()));
   }
 

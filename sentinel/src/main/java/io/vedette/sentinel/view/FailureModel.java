@@ -21,6 +21,7 @@ import java.util.function.Function;
  *
  * @param usableCopies the addresses of the copies that run and have their data
  * @param electableCopies those of them whose priority allows a promotion
+ * @param fsyncingCopies those of them that have recorded that they acknowledge only fsynced writes
  * @param neededSentinels the larger of the quorum and the majority
  */
 public record FailureModel(
@@ -28,6 +29,7 @@ public record FailureModel(
     List<ProcessView> processes,
     Set<Endpoint> usableCopies,
     Set<Endpoint> electableCopies,
+    Set<Endpoint> fsyncingCopies,
     int neededSentinels) {
   /** Returns the voters of a shard that would remain. */
   List<CopyLocation> remaining(Shard shard, Set<String> lost) {
@@ -38,6 +40,13 @@ public record FailureModel(
                     && usableCopies.contains(it.endpoint())
                     && !lost.contains(it.node()))
         .toList();
+  }
+
+  /** Returns whether every shard has running voters, and all acknowledge only fsynced writes. */
+  boolean areAllVotersFsyncing() {
+    return topology.shards().stream()
+        .map(shard -> remaining(shard, Set.of()).stream().map(CopyLocation::endpoint).toList())
+        .allMatch(voters -> !voters.isEmpty() && fsyncingCopies.containsAll(voters));
   }
 
   /** Returns the shards that would keep fewer than half of their voters. */

@@ -123,7 +123,9 @@ public final class FaultTolerance {
       effect = "loses all writes since the last snapshot, if there is one";
     } else if (isOn("no-appendfsync-on-rewrite")) {
       effect = "can lose the writes during a rewrite (no-appendfsync-on-rewrite)";
-    } else if (policy == ConfirmPolicy.MAJORITY_DISK && hasNoFallback()) {
+    } else if (hasNoFallback()
+        && (policy == ConfirmPolicy.MAJORITY_DISK
+            || policy.countsCopies() && model.areAllVotersFsyncing())) {
       effect = "loses no write" + exception();
     } else {
       effect =

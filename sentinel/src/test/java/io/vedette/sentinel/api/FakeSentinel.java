@@ -325,7 +325,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
 
   @Override
   public FailureModel failureModel() {
-    return new FailureModel(topology(), processes(), Set.of(), Set.of(), 2);
+    return new FailureModel(topology(), processes(), Set.of(), Set.of(), Set.of(), 2);
   }
 
   @Override

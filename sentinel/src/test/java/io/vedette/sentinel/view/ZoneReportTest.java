@@ -54,7 +54,7 @@ class ZoneReportTest {
     topology =
         topology.withSentinels(topology.sentinels().withFeatureLevel(FeatureLevel.SUPPORTED));
     return ZoneReport.of(
-            new FailureModel(topology, sentinels, usable, usable, sentinels.size() / 2 + 1))
+            new FailureModel(topology, sentinels, usable, usable, usable, sentinels.size() / 2 + 1))
         .warnings();
   }
 

@@ -2,6 +2,7 @@ package io.vedette.cli.check;
 
 import io.vedette.protocol.aof.AofAnnotation;
 import io.vedette.protocol.aof.AofException;
+import io.vedette.protocol.aof.AofFile;
 import io.vedette.protocol.aof.AofReader;
 import io.vedette.protocol.aof.AofScanResult;
 import io.vedette.protocol.aof.AofScanner;
@@ -116,6 +117,10 @@ final class IncrAofCheck {
 
   /** Truncates the file after its valid prefix. */
   void cut() throws IOException {
+    // An election must not trust the shorter file to have every acknowledged write.
+    if (Files.deleteIfExists(file.resolveSibling(AofFile.FSYNC_PROMISE))) {
+      DurableFile.syncDirectory(file.toAbsolutePath().getParent());
+    }
     DurableFile.cut(file, goodBytes(), closingLine());
   }
 

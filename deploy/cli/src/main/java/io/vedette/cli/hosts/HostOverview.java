@@ -2,6 +2,7 @@ package io.vedette.cli.hosts;
 
 import io.vedette.client.Address;
 import io.vedette.cluster.DatabaseName;
+import io.vedette.cluster.local.DurabilityPreset;
 import io.vedette.cluster.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,12 @@ final class HostOverview {
           plan.mayZoneFail()
               ? "It also tolerates the loss of one zone.\n"
               : "It cannot tolerate the loss of a zone; that requires three zones.\n");
+    }
+    if (plan.durability() == DurabilityPreset.SAFE) {
+      out.append(
+          plan.mayZoneFail()
+              ? "Zones do not share power, so writes do not wait for an fsync (appendfsync everysec).\n"
+              : "Writes wait for an fsync. 'appendfsync everysec' is about twice as fast, but a power failure can lose 2 s.\n");
     }
     if (plan.sentinels() < hosts) {
       out.append(

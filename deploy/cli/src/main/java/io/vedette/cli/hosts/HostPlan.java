@@ -135,6 +135,11 @@ public record HostPlan(
     lines.add("dir " + quoted(of(data, host).resolve("node")));
     lines.add("# Where a write is stored before the reply. Use the same values on all nodes.");
     durability.settings().forEach(it -> lines.add(it.directive() + " " + it.value()));
+    if (durability == DurabilityPreset.SAFE && mayZoneFail()) {
+      lines.add(
+          "# Zones do not share power. 'always' survives an outage of all, at about half the rate.");
+      lines.add("appendfsync everysec");
+    }
     lines.add("# Memory limit for data (default: a quarter of the machine's memory).");
     lines.add("# maxmemory 4gb");
     lines.add("# Allow 'vedette drill' to inject faults into this node. For test clusters only.");

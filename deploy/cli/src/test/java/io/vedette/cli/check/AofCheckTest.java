@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.aof.AofAnnotation;
 import io.vedette.protocol.aof.AofBlock;
+import io.vedette.protocol.aof.AofFile;
 import io.vedette.protocol.aof.AofManifest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -94,6 +95,14 @@ class AofCheckTest {
     assertThat(printed.toString()).endsWith("Successfully truncated AOF " + file + "\n");
     assertThat(Files.readAllBytes(file)).isEqualTo(bytes(SET));
     assertThat(check(file, false, 0, "")).isTrue();
+  }
+
+  @Test
+  void truncatingDeletesTheFsyncPromise() throws IOException {
+    Path promise = file(AofFile.FSYNC_PROMISE, new byte[0]);
+
+    assertThat(check(file("t.aof", bytes(SET + "*3")), true, 0, "y\n")).isTrue();
+    assertThat(promise).doesNotExist();
   }
 
   @Test

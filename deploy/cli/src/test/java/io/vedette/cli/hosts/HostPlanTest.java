@@ -69,6 +69,18 @@ class HostPlanTest {
   }
 
   @Test
+  void onlyThreeZonesReplaceTheFsyncOfEachWrite() {
+    HostPlan three = inZones("a", "a", "b", "b", "c");
+    assertThat(three.node("h1")).contains("appendfsync everysec");
+    assertThat(HostOverview.of(three)).contains("do not wait for an fsync");
+
+    for (HostPlan other : List.of(inZones("a", "a", "b", "b", "b"), inZones())) {
+      assertThat(other.node("h1")).noneMatch(line -> line.startsWith("appendfsync"));
+      assertThat(HostOverview.of(other)).contains("Writes wait for an fsync");
+    }
+  }
+
+  @Test
   void announcesHostNamesAndBindsToIpAddresses() {
     assertThat(plan(false, "db1", "db2", "db3").node("db2"))
         .contains(

@@ -78,7 +78,7 @@ public final class PowerLossCluster implements FaultInjector.Hand, AutoCloseable
             HOSTS,
             usual.port(),
             false,
-            List.of(new Setting("appendonly", "yes"))),
+            List.of(new Setting("appendonly", "yes"), new Setting("appendfsync", "always"))),
         Timeout.whileProgressing(),
         progress);
   }

@@ -28,7 +28,10 @@ record Scenario(
   private static final List<SimFault> DISK_FAULTS =
       List.of(SimFault.POWER_LOSS, SimFault.HUNG_DISK);
 
-  /** Draws a scenario. The properties {@code sim.faults} and {@code sim.policies} restrict it. */
+  /**
+   * Draws a scenario. The properties {@code sim.faults}, {@code sim.policies} and {@code sim.fsync}
+   * restrict it.
+   */
   static Scenario draw(Scheduler scheduler) {
     return draw(
         scheduler,
@@ -56,7 +59,7 @@ record Scenario(
     boolean needsDisk = policy.equals("majority-disk") || DISK_FAULTS.containsAll(mix);
     String appendFsync =
         needsDisk || scheduler.random().nextInt(4) > 0
-            ? scheduler.pick(List.of("no", "everysec", "always"))
+            ? scheduler.pick(SimSeeds.choices("sim.fsync", List.of("no", "everysec", "always")))
             : OFF;
     // These faults threaten atomicity most, so they are drawn more often.
     Stream.of(SimFault.LOST_TAIL, SimFault.POWER_LOSS, SimFault.RESHARD, SimFault.RESHARD)
@@ -92,7 +95,7 @@ record Scenario(
 
   /** Whether acknowledged writes survive a power loss of all nodes. */
   boolean confirmsOnDisk() {
-    return policy.equals("majority-disk");
+    return policy.equals("majority-disk") || confirmsWrites() && appendFsync.equals("always");
   }
 
   SimClusterLayout layout() {

@@ -73,7 +73,7 @@ public final class SimSeeds {
         .append(test)
         .append(" -Dvedette.seed=")
         .append(seed);
-    for (String property : List.of("sim.faults", "sim.policies", "sim.persistence")) {
+    for (String property : List.of("sim.faults", "sim.policies", "sim.persistence", "sim.fsync")) {
       Optional.ofNullable(System.getProperty(property))
           .ifPresent(value -> text.append(" -D" + property + "=" + value));
     }

@@ -79,10 +79,20 @@ public interface Durability {
   /**
    * Returns the offset up to which this copy may acknowledge: what the kernel has, and a crash of
    * the process therefore keeps. Without a complete append-only file, it is not below the end of
-   * the log.
+   * the log. While the copy {@link #acknowledgesOnlyFsynced}, it is never above the durable offset.
    */
   default long storedOffset() {
     return Long.MAX_VALUE;
+  }
+
+  /** Whether this copy of a cluster acknowledges nothing that a power failure could lose. */
+  default boolean acknowledgesOnlyFsynced() {
+    return false;
+  }
+
+  /** Whether the disk records that for all earlier acknowledgments too. */
+  default boolean hasFsyncPromise() {
+    return false;
   }
 
   /** Whether the append-only file is not complete yet, and clients may write all the same. */

@@ -104,6 +104,8 @@ final class AofFiles {
         case AofTask.Close _ -> close();
         case AofTask.Prepare _ -> used = prepare();
         case AofTask.Reserve _ -> reserve.retry();
+        case AofTask.RecordPromise _ -> recordPromise();
+        case AofTask.RemovePromise _ -> removePromise();
       }
     } catch (FilesChangedException | LockFile.InUseException e) {
       failure = e.getMessage();
@@ -286,6 +288,21 @@ final class AofFiles {
       }
     } finally {
       closeDescriptors();
+    }
+  }
+
+  private void recordPromise() throws IOException {
+    open.sync();
+    check();
+    DurableFile.write(directory.resolve(AofFile.FSYNC_PROMISE));
+    fsyncs.incrementAndGet();
+    syncDirectory();
+  }
+
+  private void removePromise() throws IOException {
+    if (Files.isDirectory(directory)) {
+      Files.deleteIfExists(directory.resolve(AofFile.FSYNC_PROMISE));
+      syncDirectory();
     }
   }
 

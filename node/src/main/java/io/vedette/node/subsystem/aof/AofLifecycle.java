@@ -469,6 +469,11 @@ final class AofLifecycle {
         : Math.clamp(unwrittenHistoryOffset - 1, 0, kernelOffset);
   }
 
+  /** Whether the file has caught up on what was acknowledged from memory during its creation. */
+  boolean hasWrittenAllAcknowledged() {
+    return unwrittenHistory == null && kernelOffset >= storedOffset;
+  }
+
   /** Returns the replication ID that the files have at {@link #storedOffset}. */
   String storedId() {
     return storedId;

@@ -22,6 +22,9 @@ public final class AofSettings {
   /** Whether the write confirmation policy overrides the configured {@code appendfsync}. */
   boolean isForConfirmations;
 
+  /** Whether the settings and the feature level call for an {@link FsyncPromise}. */
+  boolean acknowledgesOnlyFsynced;
+
   /** Whether the write confirmation policy needs an fsync. */
   boolean confirmsOnDisk;
 

@@ -15,9 +15,12 @@ import io.vedette.node.stats.StatsSink;
 import io.vedette.node.subsystem.aof.backlog.AofLocation;
 import io.vedette.node.subsystem.snapshot.FileSnapshots;
 import io.vedette.protocol.aof.AofAnnotation;
+import io.vedette.protocol.aof.AofFile;
 import io.vedette.protocol.command.CommandCategory;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.store.snapshot.SnapshotIdentity;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -41,7 +44,8 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   private final AofDisk disk;
   private final AppendOnlyFile aof;
   private final Optional<AofLock> lock;
-  private FsyncPolicy configured;
+  private FsyncPolicy configured = AofDirectives.APPENDFSYNC.defaultValue();
+  private boolean mayPromise;
   private Runnable storedListener = () -> {};
 
   /**
@@ -107,6 +111,7 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
           own.rewritePercentage = settings.get(AofDirectives.AUTO_AOF_REWRITE_PERCENTAGE);
           own.rewriteMinBytes = settings.get(AofDirectives.AUTO_AOF_REWRITE_MIN_SIZE);
           own.timestamps = settings.get(AofDirectives.AOF_TIMESTAMP_ENABLED);
+          choosePolicy();
         });
     settings.subscribe(
         AofDirectives.APPENDONLY,
@@ -128,7 +133,17 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
     choosePolicy();
   }
 
+  /** Allows an {@link FsyncPromise} once no rollback can start a release that would break it. */
+  public void onFeatureLevel(FeatureLevel level) {
+    if (!mayPromise && level.isAtLeast(FeatureLevel.RELEASE_0_11)) {
+      mayPromise = true;
+      choosePolicy();
+    }
+  }
+
   private void choosePolicy() {
+    own.acknowledgesOnlyFsynced =
+        mayPromise && configured == FsyncPolicy.ALWAYS && !own.skipsFsyncWhileSaving;
     own.policy = own.confirmsOnDisk ? FsyncPolicy.ALWAYS : configured;
     own.isForConfirmations = own.policy != configured;
     aof.settingsChanged();
@@ -173,11 +188,9 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   @Override
   public void onStart(Optional<RecoveredState> data) {
     RecoveredAof read = data.flatMap(RecoveredState::aof).orElse(null);
-    if (isMember) {
-      AofAtShutdown.delete(own.directory);
-    }
     disk.adoptFiles(isMember || read != null || data.filter(this::supersedesAof).isPresent());
-    if (read != null && read.manifest().lastIncrement().isPresent()) {
+    boolean isResumed = read != null && read.manifest().lastIncrement().isPresent();
+    if (isResumed) {
       aof.resume(
           read.manifest(),
           read.validBytes(),
@@ -186,6 +199,21 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
           read.checksummed());
     } else if (!stream.isDataReleased()) {
       aof.start();
+    }
+    if (isMember) {
+      inheritPromise(isResumed);
+      AofAtShutdown.delete(own.directory);
+    }
+  }
+
+  /** A record proves nothing about files that an operator has truncated after a shutdown. */
+  private void inheritPromise(boolean isResumed) {
+    if (Files.exists(own.directory.resolve(AofFile.FSYNC_PROMISE))) {
+      boolean isTruncated =
+          AofAtShutdown.read(own.directory)
+              .filter(end -> stream.offset() < end.writtenOffset())
+              .isPresent();
+      aof.promise().inherit(isResumed && !isTruncated);
     }
   }
 

@@ -110,6 +110,12 @@ public sealed interface AofTask {
    */
   record Check(boolean isAwaited) implements AofTask {}
 
+  /** Fsyncs the open incremental file, and then creates the record of an {@link FsyncPromise}. */
+  record RecordPromise() implements AofTask {}
+
+  /** Deletes that record durably, if it exists. */
+  record RemovePromise() implements AofTask {}
+
   /** Tries to reserve disk space again after the disk was full. */
   record Reserve() implements AofTask {
     @Override

@@ -104,10 +104,11 @@ final class AofTaskScheduler {
    * Returns the next disk task, or null.
    *
    * @param timed false while the fsync policy is suspended
+   * @param isPromised whether an {@link FsyncPromise} binds
    */
-  AofTask next(boolean timed, long nowNs) {
+  AofTask next(boolean timed, boolean isPromised, long nowNs) {
     AofTask task = writer.mustRepeat() || isSyncing() ? null : nextOfChain();
-    return task == null ? writer.next(timed, nowNs) : task;
+    return task == null ? writer.next(timed, isPromised, nowNs) : task;
   }
 
   /** Returns the next task that changes the set of files, or null. */
@@ -224,7 +225,10 @@ final class AofTaskScheduler {
         lifecycle.onSynced(reopen.offset());
       }
       case AofTask.Prepare _ -> lifecycle.prepared(done.usedSequences());
-      case AofTask.Reserve _, AofTask.Check _ -> {}
+      case AofTask.Reserve _,
+          AofTask.Check _,
+          AofTask.RecordPromise _,
+          AofTask.RemovePromise _ -> {}
     }
   }
 

@@ -118,8 +118,10 @@ final class AofWriter {
    * Returns the next disk task, or null.
    *
    * @param timed false while the fsync policy is suspended
+   * @param isPromised whether an {@link FsyncPromise} binds. An acknowledgment also promises the
+   *     epoch, so a changed history is then fsynced with its write
    */
-  AofTask next(boolean timed, long nowNs) {
+  AofTask next(boolean timed, boolean isPromised, long nowNs) {
     if (failed != null) {
       if (!errorState.mayRetry(nowNs)) {
         return null;
@@ -132,19 +134,23 @@ final class AofWriter {
     if (checkEndOfFile()) {
       return null;
     }
+    boolean mustSync = isPromised && newHistory != null;
+    if (mustSync && fsyncScheduler.isSyncing()) {
+      return null;
+    }
     FsyncScheduler.Step step = fsyncScheduler.next(settings.policy, timed, nowNs);
     boolean mustWriteNow =
         newHistory != null || cursor.hasCuts() && fsyncScheduler.untakenBytes() > 0;
     if (step == FsyncScheduler.Step.WRITE || mustWriteNow) {
       long end = cursor.blockEnd();
-      boolean sync = fsyncScheduler.syncsWith(end, settings.policy, timed, nowNs);
+      boolean sync = mustSync || fsyncScheduler.syncsWith(end, settings.policy, timed, nowNs);
       AofTask.Write write =
           new AofTask.Write(
               newHistory,
               timestamp(),
               cursor.take(end),
               end,
-              sync ? fsyncKind() : AofTask.Fsync.NONE);
+              sync ? fsyncKind(isPromised) : AofTask.Fsync.NONE);
       newHistory = null;
       fsyncScheduler.onWriteStarted(end, sync, nowNs);
       return write;
@@ -161,15 +167,16 @@ final class AofWriter {
     if (failed != null) {
       return errorState.retryAtNs();
     }
-    return checkEndOfFile()
+    return checkEndOfFile() || newHistory != null && fsyncScheduler.isSyncing()
         ? FsyncScheduler.NEVER
         : fsyncScheduler.nextTimeNs(settings.policy, timed);
   }
 
   /** An inline fsync blocks later writes, so it is used only if acknowledgments need the fsync. */
-  private AofTask.Fsync fsyncKind() {
-    return settings.policy == FsyncPolicy.ALWAYS
-            && (settings.confirmsOnDisk || !context.isReplica())
+  private AofTask.Fsync fsyncKind(boolean isPromised) {
+    return isPromised
+            || settings.policy == FsyncPolicy.ALWAYS
+                && (settings.confirmsOnDisk || !context.isReplica())
         ? AofTask.Fsync.INLINE
         : AofTask.Fsync.SEPARATE;
   }

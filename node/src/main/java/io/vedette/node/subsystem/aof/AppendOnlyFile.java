@@ -46,6 +46,7 @@ public final class AppendOnlyFile implements Durability {
   private final AofLifecycle lifecycle;
   private final AofTaskScheduler tasks;
   private final AofWriter writer;
+  private final FsyncPromise promise;
 
   /** Evaluated only for a stalled disk, because it reads a counter of the disk thread. */
   private final LongSupplier runningOperation;
@@ -76,6 +77,7 @@ public final class AppendOnlyFile implements Durability {
     this.lifecycle = new AofLifecycle(settings, log, context, bases, listener, this::pump);
     this.tasks = new AofTaskScheduler(lifecycle, disk, listener);
     this.writer = lifecycle.writer();
+    this.promise = new FsyncPromise(settings, lifecycle, listener);
     this.runningOperation = tasks::runningOperation;
   }
 
@@ -168,6 +170,7 @@ public final class AppendOnlyFile implements Durability {
   /** Whether the file is off or in normal use, and its disk is healthy and has no task. */
   boolean isIdle() {
     return !tasks.isBusy()
+        && promise.isIdle()
         && (settings.enabled
             ? lifecycle.isOn()
                 && monitor.health() == DiskHealth.OK
@@ -216,7 +219,10 @@ public final class AppendOnlyFile implements Durability {
   }
 
   public DiskHealth diskHealth() {
-    return settings.enabled ? monitor.health() : DiskHealth.OK;
+    if (promise.isStuck()) {
+      return DiskHealth.FAILED;
+    }
+    return settings.enabled || promise.isBinding() ? monitor.health() : DiskHealth.OK;
   }
 
   private void reconcile(long nowNs) {
@@ -228,6 +234,11 @@ public final class AppendOnlyFile implements Durability {
 
   /** Submits the next task, if there is one that can start. */
   private void pump() {
+    if (!promise.isIdle()
+        && !tasks.isBusy()
+        && promise.takeTask(context.nowNs()) instanceof AofTask update) {
+      tasks.submit(update);
+    }
     if (!tasks.canWrite() || !writer.isOpen()) {
       return;
     }
@@ -239,7 +250,7 @@ public final class AppendOnlyFile implements Durability {
     }
     boolean timed = isTimed();
     boolean isWriteWanted = writer.fsyncScheduler().isWriteWanted();
-    AofTask task = tasks.next(timed, nowNs);
+    AofTask task = tasks.next(timed, promise.isBinding(), nowNs);
     if (task != null) {
       submit(task, isWriteWanted);
       return;
@@ -274,6 +285,10 @@ public final class AppendOnlyFile implements Durability {
     needsReconcile = true;
     int writers = context.heldReplies();
     tasks.done(done);
+    if (done.task() instanceof AofTask.RecordPromise
+        || done.task() instanceof AofTask.RemovePromise) {
+      promise.onResult(done, context.nowNs());
+    }
     if (settings.policy == FsyncPolicy.ALWAYS && !fsyncWaitPolicy.isEnded()) {
       groupCommitWindow.begin(writers, context.heldReplies(), context.nowNs());
     }
@@ -322,9 +337,12 @@ public final class AppendOnlyFile implements Durability {
 
   @Override
   public void requestWrite(long offset) {
-    if (writer.fsyncScheduler().requestWrite(Math.min(offset, log.offset()))
-        && tasks.canWrite()
-        && lifecycle.isOn()) {
+    long end = Math.min(offset, log.offset());
+    boolean isNew =
+        promise.isBinding() && !promisesFsync()
+            ? writer.fsyncScheduler().requestSync(end)
+            : writer.fsyncScheduler().requestWrite(end);
+    if (isNew && tasks.canWrite() && lifecycle.isOn()) {
       wakeUps.requestNow();
     }
   }
@@ -339,6 +357,11 @@ public final class AppendOnlyFile implements Durability {
     lifecycle.rewrite().schedule();
     needsReconcile = true;
     return !bases.isBusy() && lifecycle.isOn() && !lifecycle.rewrite().isRunning();
+  }
+
+  public void setStanding(FsyncPromise.Standing standing) {
+    promise.setStanding(standing);
+    needsReconcile |= !promise.isIdle();
   }
 
   public void settingsChanged() {
@@ -373,6 +396,21 @@ public final class AppendOnlyFile implements Durability {
 
   @Override
   public long storedOffset() {
+    return promise.isBinding() ? Math.clamp(durableOffset(), 0, kernelOffset()) : kernelOffset();
+  }
+
+  @Override
+  public boolean acknowledgesOnlyFsynced() {
+    return promise.isBinding();
+  }
+
+  @Override
+  public boolean hasFsyncPromise() {
+    return promise.isRecorded();
+  }
+
+  /** Returns what {@link #storedOffset} is without an {@link FsyncPromise}. */
+  public long kernelOffset() {
     return lifecycle.isOn() ? lifecycle.confirmableOffset() : Long.MAX_VALUE;
   }
 
@@ -384,7 +422,7 @@ public final class AppendOnlyFile implements Durability {
         && writeRefusal() == null;
   }
 
-  /** Like {@link #storedOffset}, but it never falls while the file is in use. */
+  /** Like {@link #kernelOffset}, but it never falls while the file is in use. */
   public long writtenOffset() {
     return lifecycle.isOn() ? lifecycle.storedOffset() : Long.MAX_VALUE;
   }
@@ -448,7 +486,7 @@ public final class AppendOnlyFile implements Durability {
     if (failure() == null) {
       return Long.MAX_VALUE;
     }
-    if (needsFsync) {
+    if (needsFsync || promise.isBinding()) {
       return durableOffset();
     }
     // Writes continue beside an fsync that hangs.
@@ -458,6 +496,10 @@ public final class AppendOnlyFile implements Durability {
   @Override
   public long unwrittenBytes() {
     return settings.enabled ? writer.fsyncScheduler().unwrittenBytes() : 0;
+  }
+
+  FsyncPromise promise() {
+    return promise;
   }
 
   AofWriter writer() {

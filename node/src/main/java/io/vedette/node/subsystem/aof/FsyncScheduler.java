@@ -93,8 +93,11 @@ final class FsyncScheduler {
     appended = offset;
   }
 
-  void requestSync(long offset) {
+  /** Returns whether the request is new, and needs another fsync. */
+  boolean requestSync(long offset) {
+    boolean isNew = offset > Math.max(wanted, synced);
     wanted = Math.max(wanted, offset);
+    return isNew;
   }
 
   /** Returns whether the request is new, and needs another write. */
@@ -107,6 +110,10 @@ final class FsyncScheduler {
   /** Whether a requested write has not been submitted yet. */
   boolean isWriteWanted() {
     return writeWanted > taken;
+  }
+
+  boolean isSyncing() {
+    return syncing;
   }
 
   /** Whether a requested fsync has not completed yet. */

@@ -426,7 +426,7 @@ public final class ControlSubsystem implements Subsystem {
           confirm.onRoleLost();
         }
         grantor.follow(update.topology(), control.shardName());
-        restarts.update();
+        restarts.onTopology(update.topology());
         SiteRole site = control.site().role();
         replication.settings().acknowledgesAll = !site.ownsStreams();
         replication.settings().relayMayAdvance = site.isFollowing();

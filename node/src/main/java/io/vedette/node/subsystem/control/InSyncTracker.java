@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.control;
 
 import io.vedette.control.message.InSyncReport;
+import io.vedette.node.engine.reply.Durability;
 import io.vedette.node.subsystem.confirm.ConfirmSubsystem;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.master.ReplicaProgress;
@@ -56,11 +57,23 @@ final class InSyncTracker {
       return;
     }
     detectors.keySet().removeIf(node -> shard.copy(node).isEmpty());
+    long expectedOffset = writtenOffset;
+    long excludedPassedMs = passedMs;
+    Durability disk = replication.disk();
+    if (disk.acknowledgesOnlyFsynced()) {
+      // A replica whose disk is only as slow as this one must not stay excluded.
+      expectedOffset = Math.min(writtenOffset, disk.storedOffset());
+      long maxLagMs = ReplicaLagDetector.MAX_LAG_MS;
+      excludedPassedMs = Math.ceilDiv(passedMs * maxLagMs, disk.extendTimeoutMs(maxLagMs));
+    }
     boolean needsAckRequest = false;
     for (CopyLocation replica : shard.replicas()) {
       ReplicaLagDetector detector =
           detectors.computeIfAbsent(replica.node(), _ -> new ReplicaLagDetector());
-      detector.tick(ackedOffset(shard, replica.node()), writtenOffset, passedMs);
+      detector.tick(
+          ackedOffset(shard, replica.node()),
+          expectedOffset,
+          shard.voters().contains(replica.node()) ? passedMs : excludedPassedMs);
       needsAckRequest |= detector.needsAckRequest();
     }
     if (needsAckRequest && !replication.isReplica()) {

@@ -64,7 +64,9 @@ final class ReplacedFiles {
 
   private static Optional<Path> linkInto(Path kept, Path snapshot, Path aofDirectory)
       throws IOException {
-    List<Path> aofFiles = list(aofDirectory);
+    // The promise would not cover the writes that the copy acknowledges later.
+    List<Path> aofFiles =
+        list(aofDirectory).stream().filter(it -> !it.endsWith(AofFile.FSYNC_PROMISE)).toList();
     boolean hasSnapshot = Files.exists(snapshot);
     if (!hasSnapshot && aofFiles.isEmpty()) {
       return Optional.empty();

@@ -105,7 +105,8 @@ final class FakeAofDisk {
         open = null;
       }
       case AofTask.Prepare _ -> open = null;
-      case AofTask.Reserve _, AofTask.Check _ -> {}
+      case AofTask.RecordPromise _ -> open.sync();
+      case AofTask.Reserve _, AofTask.Check _, AofTask.RemovePromise _ -> {}
       case AofTask.Reopen _ -> throw new IllegalStateException("nothing is read in here");
     }
   }

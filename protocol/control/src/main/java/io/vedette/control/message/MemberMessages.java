@@ -8,6 +8,10 @@ import java.util.Optional;
 
 /** Fields of the messages between sentinels and nodes or proxies; see {@link MessageCodec}. */
 final class MemberMessages {
+  // The flags of a ReplicationProgress. Release 0.10 rejects any but the first.
+  private static final int IS_INTACT = 1;
+  private static final int HAS_FSYNC_PROMISE = 2;
+
   private MemberMessages() {}
 
   static void write(WireWriter out, Announce m) {
@@ -311,12 +315,25 @@ final class MemberMessages {
     out.writeLong(progress.dataEpoch());
     out.writeLong(progress.appliedOffset());
     out.writeLong(progress.fsyncedOffset());
-    out.writeBoolean(progress.intact());
+    out.writeByte(
+        (progress.intact() ? IS_INTACT : 0) | (progress.hasFsyncPromise() ? HAS_FSYNC_PROMISE : 0));
   }
 
   private static ReplicationProgress readProgress(WireReader in) {
+    String replId = in.readString();
+    long dataEpoch = in.readLong();
+    long appliedOffset = in.readLong();
+    long fsyncedOffset = in.readLong();
+    int flags = in.readByte();
     return new ReplicationProgress(
-        in.readString(), in.readLong(), in.readLong(), in.readLong(), in.readBoolean());
+        replId,
+        dataEpoch,
+        appliedOffset,
+        fsyncedOffset,
+        (flags & IS_INTACT) != 0,
+        0,
+        ReplicationProgress.NO_PREDECESSOR,
+        (flags & HAS_FSYNC_PROMISE) != 0);
   }
 
   static <T> T constant(T[] constants, int ordinal) {

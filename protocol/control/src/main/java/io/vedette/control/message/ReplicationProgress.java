@@ -18,6 +18,8 @@ import io.vedette.protocol.topology.Voters;
  * @param syncedEpoch the epoch of the last master that this process has caught up with, or has been
  * @param predecessor the incarnation of an earlier process that left this one every write that it
  *     had acknowledged; or {@link #NO_PREDECESSOR}
+ * @param hasFsyncPromise whether the copy's disk records that each write was fsynced there before
+ *     the copy acknowledged it. Always false below feature level 6
  */
 public record ReplicationProgress(
     String replId,
@@ -26,7 +28,8 @@ public record ReplicationProgress(
     long fsyncedOffset,
     boolean intact,
     long syncedEpoch,
-    long predecessor) {
+    long predecessor,
+    boolean hasFsyncPromise) {
   public static final long NO_PREDECESSOR = 0;
 
   /** The progress of a copy that has just started without data. */
@@ -39,7 +42,7 @@ public record ReplicationProgress(
     this(replId, dataEpoch, appliedOffset, fsyncedOffset, intact, intact ? dataEpoch : 0);
   }
 
-  /** Creates the progress of a copy without a {@link #predecessor}. */
+  /** Creates the progress of a copy without a {@link #predecessor} or a promise. */
   public ReplicationProgress(
       String replId,
       long dataEpoch,
@@ -47,12 +50,27 @@ public record ReplicationProgress(
       long fsyncedOffset,
       boolean intact,
       long syncedEpoch) {
-    this(replId, dataEpoch, appliedOffset, fsyncedOffset, intact, syncedEpoch, NO_PREDECESSOR);
+    this(
+        replId,
+        dataEpoch,
+        appliedOffset,
+        fsyncedOffset,
+        intact,
+        syncedEpoch,
+        NO_PREDECESSOR,
+        false);
   }
 
   ReplicationProgress withSync(long epoch, long incarnation) {
     return new ReplicationProgress(
-        replId, dataEpoch, appliedOffset, fsyncedOffset, intact, epoch, incarnation);
+        replId,
+        dataEpoch,
+        appliedOffset,
+        fsyncedOffset,
+        intact,
+        epoch,
+        incarnation,
+        hasFsyncPromise);
   }
 
   /** Returns whether this has a later data epoch, or the same one and a higher offset. */
@@ -92,6 +110,7 @@ public record ReplicationProgress(
         Math.min(offset, fsyncedOffset),
         intact,
         syncedEpoch,
-        predecessor);
+        predecessor,
+        hasFsyncPromise);
   }
 }

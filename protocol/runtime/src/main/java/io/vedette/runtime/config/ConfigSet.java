@@ -46,7 +46,7 @@ public final class ConfigSet {
           .anyMatch(
               d ->
                   d.isReread() && explicitDirectives.contains(d)
-                      || !set.get(d).equals(before.getOrDefault(d, d.defaultValue())));
+                      || !set.get(d).equals(before.getOrDefault(d, set.defaultOf(d))));
     }
   }
 
@@ -65,6 +65,9 @@ public final class ConfigSet {
   private final Set<String> warnings = new LinkedHashSet<>();
   private volatile Map<Directive<?>, Object> values = Map.of();
 
+  /** The defaults that replace the directives' own in this process. */
+  private volatile Map<Directive<?>, Object> defaults = Map.of();
+
   /** Creates a set in which every directive has its default value. */
   public ConfigSet(Directives directives) {
     this.directives = directives;
@@ -77,7 +80,20 @@ public final class ConfigSet {
   @SuppressWarnings("unchecked") // Safe: the map only pairs a Directive<T> with a T.
   public <T> T get(Directive<T> directive) {
     Object value = values.get(directive);
-    return value == null ? directive.defaultValue() : (T) value;
+    return (T) (value == null ? defaultOf(directive) : value);
+  }
+
+  private Object defaultOf(Directive<?> directive) {
+    return defaults.getOrDefault(directive, directive.defaultValue());
+  }
+
+  /** Changes the value that applies while the directive is not set. Runs no {@link Applier}. */
+  public synchronized <T> void setDefault(Directive<T> directive, T value) {
+    Map<Directive<?>, Object> before = valuesAndDefaults();
+    Map<Directive<?>, Object> next = new HashMap<>(defaults);
+    next.put(directive, value);
+    defaults = Map.copyOf(next);
+    notifyListeners(before);
   }
 
   /** Whether the directive was set explicitly, even if to its default value. */
@@ -85,8 +101,11 @@ public final class ConfigSet {
     return values.containsKey(directive);
   }
 
+  /** Whether the value would stay the same, now and later, if the directive were not set. */
   public boolean isDefault(Directive<?> directive) {
-    return directive.defaultValue().equals(get(directive));
+    return defaults.containsKey(directive)
+        ? !isExplicitlySet(directive)
+        : directive.defaultValue().equals(get(directive));
   }
 
   /** Registers a listener for future changes. It is not called with the current value. */
@@ -361,8 +380,19 @@ public final class ConfigSet {
   }
 
   private void publish(Map<Directive<?>, Object> next) {
-    Map<Directive<?>, Object> before = values;
+    // A listener may change a default before the later ones run.
+    Map<Directive<?>, Object> before = valuesAndDefaults();
     values = Map.copyOf(next);
+    notifyListeners(before);
+  }
+
+  private Map<Directive<?>, Object> valuesAndDefaults() {
+    Map<Directive<?>, Object> all = new HashMap<>(defaults);
+    all.putAll(values);
+    return all;
+  }
+
+  private void notifyListeners(Map<Directive<?>, Object> before) {
     for (Listener<?> listener : listeners) {
       listener.notifyIfChanged(this, before);
     }

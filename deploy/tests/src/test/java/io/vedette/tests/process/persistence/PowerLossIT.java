@@ -48,8 +48,8 @@ class PowerLossIT {
   }
 
   @Test
-  void majorityDiskWritesSurviveATotalPowerLoss() {
-    assertGreen(MasterFault.TOTAL_POWER_LOSS, "majority-disk");
+  void inSyncWritesSurviveATotalPowerLoss() {
+    assertGreen(MasterFault.TOTAL_POWER_LOSS, "in-sync");
   }
 
   @Tag("release")
@@ -57,6 +57,7 @@ class PowerLossIT {
   @CsvSource({
     "POWER_LOSS, majority",
     "POWER_LOSS, majority-disk",
+    "TOTAL_POWER_LOSS, in-sync",
     "TOTAL_POWER_LOSS, majority-disk"
   })
   void repeatedPowerLossesLoseNoWrites(MasterFault fault, String policy) {

@@ -17,8 +17,8 @@ import java.util.Map;
  * Checks that the master of one shard has every acknowledged write.
  *
  * <p>A write may be missing only if a power failure took it from a copy that had not synced it, and
- * the topology reports a loss. No crash of processes may lose one. Under {@code majority-disk}, no
- * write may be missing.
+ * the topology reports a loss. No crash of processes may lose one. Under {@code majority-disk} or
+ * {@code appendfsync always}, no write may be missing.
  */
 final class AcknowledgedWriteChecker {
   private static final int MAX_NUMBERS_SHOWN = 8;

@@ -26,7 +26,7 @@ record AvailabilityPromise(HealingScenario scenario, SimCluster cluster, Failure
 
   /**
    * The sentinels may wait for missing copies only if a power failure has left fewer than half of
-   * them with all their writes. Under {@code majority-disk}, no unsynced write is worth waiting
+   * them with all their writes. If confirmation needs fsyncs, no unsynced write is worth waiting
    * for.
    */
   long maxOutageMs(Shard shard) {

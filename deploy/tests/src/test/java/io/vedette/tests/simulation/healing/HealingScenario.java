@@ -11,23 +11,31 @@ import java.util.List;
  * The configuration of a cluster with an AOF, in which every node hosts a copy of every shard.
  *
  * @param policy the value of {@code confirm-writes}
+ * @param appendFsync the value of {@code appendfsync}
  */
-record HealingScenario(String policy, int copies, int shards) {
+record HealingScenario(String policy, int copies, int shards, String appendFsync) {
   private static final int MAX_DISK_LATENCY_US = 5_000;
+
+  HealingScenario(String policy, int copies, int shards) {
+    this(policy, copies, shards, "everysec");
+  }
 
   /** One shard with the default policy. */
   static HealingScenario inSync(int copies) {
     return new HealingScenario("in-sync", copies, 1);
   }
 
-  /** Draws a configuration. The property {@code sim.policies} restricts it. */
+  /**
+   * Draws a configuration. The properties {@code sim.policies} and {@code sim.fsync} restrict it.
+   */
   static HealingScenario draw(Scheduler scheduler) {
     List<String> policies =
         List.of("in-sync", "in-sync", "in-sync", "in-sync", "majority", "majority-disk");
     return new HealingScenario(
         scheduler.pick(SimSeeds.choices("sim.policies", policies)),
         scheduler.pick(List.of(2, 3, 3)),
-        scheduler.pick(List.of(1, 1, 2)));
+        scheduler.pick(List.of(1, 1, 2)),
+        scheduler.pick(SimSeeds.choices("sim.fsync", List.of("everysec", "always"))));
   }
 
   /** Whether a write needs a majority of all copies, including those that are out of sync. */
@@ -36,7 +44,11 @@ record HealingScenario(String policy, int copies, int shards) {
   }
 
   boolean confirmsOnDisk() {
-    return policy.equals("majority-disk");
+    return policy.equals("majority-disk") || isFsyncAlways();
+  }
+
+  boolean isFsyncAlways() {
+    return appendFsync.equals("always");
   }
 
   /** Whether a shard accepts writes while one of its copies is missing. */
@@ -47,7 +59,7 @@ record HealingScenario(String policy, int copies, int shards) {
   SimClusterLayout layout() {
     List<String> directives = new ArrayList<>();
     directives.addAll(List.of("confirm-writes", policy));
-    directives.addAll(List.of("appendonly", "yes", "appendfsync", "everysec", "save", ""));
+    directives.addAll(List.of("appendonly", "yes", "appendfsync", appendFsync, "save", ""));
     directives.addAll(List.of("protected-mode", "no"));
     // The file of lost writes needs an actor, which the simulation does not have.
     directives.addAll(List.of("lost-writes-max-bytes", "0"));

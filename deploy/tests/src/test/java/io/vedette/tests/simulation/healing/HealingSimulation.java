@@ -260,8 +260,13 @@ final class HealingSimulation {
     }
   }
 
+  /** Under {@code appendfsync always}, a stalled disk can cost a voter its place. */
+  boolean hasDiskFailure() {
+    return scenario.isFsyncAlways() && slowness.hasStalledSomeDisks();
+  }
+
   private void checkRedundancy(Shard shard) {
-    if (!failures.hasInjected() && !shard.voters().outOfSync().isEmpty()) {
+    if (!failures.hasInjected() && !hasDiskFailure() && !shard.voters().outOfSync().isEmpty()) {
       throw new AssertionError(
           String.format(
               Locale.ROOT,

@@ -65,6 +65,9 @@ final class RandomRound {
   private void runSlowness(List<HealingFault> faults) {
     // Lossy links come first, and remain during the other fault.
     faults.stream().sorted(Comparator.naturalOrder()).forEach(this::inject);
+    if (simulation.hasDiskFailure()) {
+      simulation.requireHealthy();
+    }
     SimNode master = anyMaster();
     failures.stop(StopMode.CRASH, master);
     if (!simulation.scenario().toleratesOneFailure()) {

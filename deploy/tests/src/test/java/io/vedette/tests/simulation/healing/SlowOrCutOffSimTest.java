@@ -76,14 +76,11 @@ class SlowOrCutOffSimTest extends HealingScripts {
         });
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"everysec", "always"})
-  void repliesDoNotWaitForTheStalledFsyncsOfReplicas(String policy) {
+  @Test
+  void underEverysecRepliesDoNotWaitForTheStalledFsyncsOfReplicas() {
     runSlowness(
         3,
         () -> {
-          cluster.nodes().forEach(node -> node.configure("appendfsync", policy));
-          scheduler.runFor(500);
           simulation.replicasOf(shard()).forEach(replica -> replica.stallFsyncs(9_000));
           for (int second = 0; second < 9; second++) {
             simulation.requireWrites(100);

@@ -1,6 +1,7 @@
 package io.vedette.tests.simulation.healing;
 
 import io.vedette.client.Reply;
+import io.vedette.control.message.DiskHealth;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.SimFaultLog;
 import io.vedette.tests.simulation.recovery.NumberedWrites;
@@ -40,6 +41,7 @@ final class SlownessInjector {
   private final NumberedWrites writes;
   private final SimFaultLog log;
   private final Map<String, Long> slowWriteAcknowledgedMs = new HashMap<>();
+  private boolean hasStalledSomeDisks;
 
   SlownessInjector(SimCluster cluster, SimProcess clients, NumberedWrites writes, SimFaultLog log) {
     this.cluster = cluster;
@@ -142,8 +144,15 @@ final class SlownessInjector {
     }
   }
 
+  /** Whether fsyncs have stalled on some nodes while others had working disks. */
+  boolean hasStalledSomeDisks() {
+    return hasStalledSomeDisks;
+  }
+
   void stallFsyncs(List<SimNode> nodes, long durationMs) {
     log.add("stall the fsyncs of " + SimProcess.hosts(nodes) + " for " + durationMs + " ms");
+    hasStalledSomeDisks |=
+        durationMs >= DiskHealth.STALLED_MS && nodes.size() < cluster.nodes().size();
     nodes.forEach(node -> node.stallFsyncs(durationMs));
     scheduler.runFor(durationMs);
   }

@@ -193,7 +193,7 @@ public final class AcknowledgedAppends implements SimWorkload {
     Shard shard = shardOf(key);
     List<String> directives = cluster.layout().directives();
     boolean isSampled =
-        directives.contains("majority-disk")
+        directives.contains("majority-disk") || directives.contains("always")
             ? index % 30 == 5
             : directives.contains("in-sync") && shard.voters().isMasterAlone() && index % 3 == 0;
     if (isSampled && topology == atRequest && isPromised.getAsBoolean()) {

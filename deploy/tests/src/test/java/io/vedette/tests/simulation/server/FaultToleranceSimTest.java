@@ -85,6 +85,8 @@ class FaultToleranceSimTest {
       delimiter = '|',
       value = {
         "3 | confirm-writes in-sync | any one zone without losing a write | can lose 2 s",
+        "3 | confirm-writes in-sync appendfsync always | without losing a write | loses no write",
+        "3 | confirm-writes no appendfsync always | but can lose the latest writes | can lose 2 s",
         "3 | confirm-writes no | any one zone, but can lose the latest writes | can lose 2 s",
         "3 | confirm-writes majority-disk | without losing a write | loses no write",
         "3 | confirm-writes majority-disk confirm-fallback memory | but can lose | can lose 2 s",
@@ -113,6 +115,7 @@ class FaultToleranceSimTest {
             model.processes(),
             model.usableCopies(),
             model.electableCopies(),
+            model.fsyncingCopies(),
             model.neededSentinels());
     assertThat(
             new FaultTolerance(

@@ -95,6 +95,11 @@ public final class ClusteredReplication implements CopyReplication {
   }
 
   @Override
+  public boolean hasFsyncPromise() {
+    return replication.disk().hasFsyncPromise();
+  }
+
+  @Override
   public boolean isCreatingAof() {
     return replication.hasAof() && replication.durableOffset() < 0;
   }

@@ -69,4 +69,7 @@ public interface CopyReplication {
    * memory.
    */
   boolean isCreatingAof();
+
+  /** See {@link io.vedette.control.message.ReplicationProgress#hasFsyncPromise}. */
+  boolean hasFsyncPromise();
 }

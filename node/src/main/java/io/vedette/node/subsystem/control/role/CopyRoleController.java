@@ -12,6 +12,7 @@ import io.vedette.control.message.LeaseGrant;
 import io.vedette.control.message.LeaseRequest;
 import io.vedette.control.message.ReplicationProgress;
 import io.vedette.node.engine.runtime.ShardClock;
+import io.vedette.node.subsystem.aof.FsyncPromise.Standing;
 import io.vedette.node.subsystem.control.role.AssignedRole.Master;
 import io.vedette.node.subsystem.control.role.AssignedRole.Replica;
 import io.vedette.node.subsystem.control.role.AssignedRole.Unassigned;
@@ -315,6 +316,13 @@ public final class CopyRoleController {
   /** See {@link DataCompleteness#holders}. */
   List<Long> dataHolders(long storedOffset) {
     return data.holders(storedOffset);
+  }
+
+  Standing standing() {
+    if (!data.isIntact()) {
+      return Standing.RESTARTED;
+    }
+    return data.isVerified() ? Standing.VERIFIED : Standing.SYNCED;
   }
 
   boolean awaitsRecording() {

@@ -71,6 +71,11 @@ final class DataCompleteness {
     }
   }
 
+  /** Whether the topology records this process, and its files have what it had when it synced. */
+  boolean isVerified() {
+    return recorded == incarnation && !holders.isEmpty();
+  }
+
   /** Whether this process has the data of earlier ones, and the topology does not record it yet. */
   boolean awaitsRecording() {
     return recorded != incarnation && holders.size() > 1;
@@ -150,6 +155,7 @@ final class DataCompleteness {
         replication.fsyncedOffset(),
         isSynced,
         isSynced ? syncedEpoch : 0,
-        predecessor);
+        predecessor,
+        replication.hasFsyncPromise());
   }
 }

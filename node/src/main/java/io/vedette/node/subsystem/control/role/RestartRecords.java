@@ -4,8 +4,10 @@ import io.vedette.control.message.ReplicationProgress;
 import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.subsystem.aof.AofSubsystem;
 import io.vedette.node.subsystem.aof.AppendOnlyFile;
+import io.vedette.node.subsystem.aof.FsyncPromise;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.protocol.topology.Retention;
+import io.vedette.protocol.topology.Topology;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,7 +18,7 @@ import java.util.Set;
 /**
  * Tells the next process of a shard copy whether its files hold every acknowledged write: through
  * the {@link CleanShutdownFile} after a shutdown, and through the {@link CrashRecord} after a
- * crash. Confined to the shard's thread.
+ * crash. The AOF's own {@link FsyncPromise} covers a power failure. Confined to the shard's thread.
  */
 public final class RestartRecords {
   private final CleanShutdownFile cleanShutdown;
@@ -57,12 +59,19 @@ public final class RestartRecords {
     update();
   }
 
+  /** Called after the copy has taken its role in a topology. */
+  public void onTopology(Topology topology) {
+    aof.onFeatureLevel(topology.featureLevel());
+    update();
+  }
+
   /** Called whenever the copy's role, or what it may acknowledge, has changed. */
   public void update() {
     if (control != null) {
       AppendOnlyFile file = aof.appendOnly();
       crashRecord.update(
-          control.dataHolders(file.storedOffset()), file.storedId(), file.writtenOffset());
+          control.dataHolders(file.kernelOffset()), file.storedId(), file.writtenOffset());
+      file.setStanding(control.standing());
     }
   }
 

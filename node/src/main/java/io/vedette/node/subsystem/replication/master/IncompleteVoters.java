@@ -11,7 +11,8 @@ import java.util.function.IntSupplier;
  * Decides on a master whether the voters that are creating their AOF count for {@code
  * confirm-writes}. Such a voter has the writes only in memory, so it normally does not count, and
  * the sentinels exclude it when writes need it. It counts if that exclusion is impossible or late,
- * because creating an AOF can take minutes. Confined to the shard's thread.
+ * because creating an AOF can take minutes. Under {@code appendfsync always}, it counts only if the
+ * database had no AOF before. Confined to the shard's thread.
  */
 public final class IncompleteVoters {
   /** How long a write waits for a small AOF or a slow replica before anything else is tried. */
@@ -86,6 +87,11 @@ public final class IncompleteVoters {
   }
 
   private boolean mustCount(ConfirmPolicy policy) {
+    if (policy.countsCopies()
+        && state.disk().acknowledgesOnlyFsynced()
+        && !replicas.offsets().hasJointAofCreation()) {
+      return false;
+    }
     long waitedMs = stalls[policy.ordinal()].waitedMs;
     return mayExclude(policy)
         ? waitedMs >= MAX_EXCLUSION_MS

@@ -30,8 +30,10 @@ final class AckSender {
   /** The offset whose fsync the master waits for. */
   private long fsyncAskedAt = NOT_REQUESTED;
 
-  /** The offset whose acknowledgment waits for the kernel to have it. */
+  /** The offset whose acknowledgment waits until it is stored. */
   private long ackAskedAt = NOT_REQUESTED;
+
+  private long acknowledgedOffset;
 
   AckSender(ReplicationState state, ReplicationPort port, LocalPersistence persistence) {
     this.state = state;
@@ -97,6 +99,7 @@ final class AckSender {
    */
   void onFsynced(long offset, long nowMs) {
     if (fsyncAskedAt == NOT_REQUESTED) {
+      onStored(nowMs);
       return;
     }
     if (!state.disk().isEnabled() || offset >= fsyncAskedAt) {
@@ -115,15 +118,17 @@ final class AckSender {
   }
 
   void onStored(long nowMs) {
-    if (ackAskedAt != NOT_REQUESTED) {
-      ackAskedAt = state.storedOffset() >= ackAskedAt ? NOT_REQUESTED : ackAskedAt;
+    long stored = state.storedOffset();
+    if (ackAskedAt != NOT_REQUESTED && (stored >= ackAskedAt || stored != acknowledgedOffset)) {
       acknowledge(nowMs);
     }
   }
 
   private void acknowledge(long nowMs) {
     nextAckMs = nowMs + ACK_PERIOD_MS;
-    port.acknowledgeToMaster(state.storedOffset(), fsyncedOffset());
+    acknowledgedOffset = state.storedOffset();
+    ackAskedAt = acknowledgedOffset >= ackAskedAt ? NOT_REQUESTED : ackAskedAt;
+    port.acknowledgeToMaster(acknowledgedOffset, fsyncedOffset());
   }
 
   /** Sends an acknowledgement with a persistence report, if that is new; returns whether it did. */

@@ -273,6 +273,11 @@ class CopyRoleControllerTest {
     }
 
     @Override
+    public boolean hasFsyncPromise() {
+      return false;
+    }
+
+    @Override
     public boolean isCreatingAof() {
       return false;
     }
