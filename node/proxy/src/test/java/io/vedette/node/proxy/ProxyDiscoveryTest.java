@@ -21,13 +21,15 @@ class ProxyDiscoveryTest {
 
   @Test
   void aNewProxyIntroducesItselfAndAcceptsCommands() throws Exception {
-    try (ControlTransport sentinel = transport();
+    try (ScriptedShard shard = new ScriptedShard();
+        ControlTransport sentinel = transport();
         ControlTransport firstWire = transport();
         ControlTransport secondWire = transport();
         ProxyPort first = proxy(firstWire, sentinel);
         ProxyPort second = proxy(secondWire, sentinel);
         SocketClient operator = new SocketClient(first.port());
         SocketClient worker = new SocketClient(second.port())) {
+      first.onTopology(ProxyPorts.topology(List.of(shard), 1));
       ProcessDescriptor listed =
           new ProcessDescriptor("proxy", "proxy-1", firstWire.control(), firstWire.control(), true);
       ProcessDescriptor.registerQuery(

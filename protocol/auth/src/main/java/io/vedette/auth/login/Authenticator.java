@@ -72,7 +72,7 @@ public final class Authenticator {
    * Like {@link #hasPassword}, but also true for a cluster member's password, which works even if
    * the default user has none.
    */
-  boolean expects(byte[] password) {
+  public boolean expects(byte[] password) {
     return hasPassword() || members.test(password);
   }
 

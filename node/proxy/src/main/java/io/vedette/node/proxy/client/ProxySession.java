@@ -424,7 +424,7 @@ public final class ProxySession implements SessionReads.Client {
     return true;
   }
 
-  private void closeWithoutPendingReplies() {
+  public void closeWithoutPendingReplies() {
     releaseResources();
     socket.closeAfterOutput();
   }

@@ -40,19 +40,24 @@ public final class LocalCommands {
   private static final Set<String> FORWARDED =
       Set.of("command", "hotkeys", "slowlog", "commandlog", "latency", "memory", "xgroup", "xinfo");
 
-  /**
-   * Commands that need the nodes or the database's users. Until the first topology arrives, a
-   * client can log in with a configured password that the database has since replaced.
-   */
-  private static final Set<String> NEED_TOPOLOGY =
+  /** Health checks, and the commands with which their client libraries open a connection. */
+  private static final Set<String> HEALTH_CHECKS =
       Set.of(
-          "acl|setuser",
-          "acl|deluser",
-          "config|set",
-          "config|unset",
-          "config|overrides",
-          "config|rewrite",
-          "replconf");
+          "ping",
+          "echo",
+          "info",
+          "role",
+          "select",
+          "client|id",
+          "client|getname",
+          "client|setname",
+          "client|setinfo",
+          "client|capa",
+          "client|maint_notifications",
+          "client|reply");
+
+  /** The length of {@code HELLO version AUTH user password}. */
+  private static final int HELLO_AUTH_ARGUMENTS = 5;
 
   /** The limit of a reply to another proxy, which must fit into one control frame. */
   private static final int MAX_PEER_REPLY_BYTES = 4_000_000;
@@ -98,8 +103,17 @@ public final class LocalCommands {
             new ClusterSizeCommands(core, processInfo.settings(), loop));
   }
 
-  public static boolean needsTopology(CommandSpec spec) {
-    return NEED_TOPOLOGY.contains(spec.name()) || FORWARDED.contains(familyOf(spec));
+  /**
+   * Whether a command must wait for the first topology, which follows the database's users. Until
+   * then, the proxy knows only the password in its file, which the database may have replaced.
+   */
+  public boolean needsTopology(CommandSpec spec, CommandBatch batch, int command) {
+    int arguments = batch.argumentCount(command);
+    return switch (spec.name()) {
+      case "auth" -> arguments > 2 || !users.expects(batch.copy(command, 1, Integer.MAX_VALUE));
+      case "hello" -> arguments >= HELLO_AUTH_ARGUMENTS;
+      default -> !HEALTH_CHECKS.contains(spec.name());
+    };
   }
 
   private static String familyOf(CommandSpec spec) {

@@ -90,7 +90,7 @@ final class ProxyConfigCommands {
       areAllProxySettings &= own.has(pattern);
       found.putAll(own.matching(pattern));
     }
-    if (areAllProxySettings || core.routing().shards() == 0) {
+    if (areAllProxySettings) {
       ReplyBuffer out = call.out();
       out.map(found.size());
       found.forEach(
@@ -228,11 +228,7 @@ final class ProxyConfigCommands {
 
   private void resetStatistics(LocalCall call) {
     commands.reset();
-    if (core.routing().shards() == 0) {
-      call.out().ok();
-    } else {
-      scatter.all(call.session(), call.batch(), call.command(), call.spec(), null);
-    }
+    scatter.all(call.session(), call.batch(), call.command(), call.spec(), null);
   }
 
   private void atEveryNode(LocalCall call, Optional<Consumer<byte[]>> publishAction) {

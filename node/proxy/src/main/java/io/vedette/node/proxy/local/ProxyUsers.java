@@ -77,6 +77,11 @@ public final class ProxyUsers {
     return authenticator.isRequired();
   }
 
+  /** See {@link Authenticator#expects}. */
+  boolean expects(byte[] password) {
+    return authenticator.expects(password);
+  }
+
   /** Initializes the authentication state of a new client. */
   public void onConnected(ProxyClientInfo client) {
     authenticator.onConnected(client);

@@ -123,7 +123,7 @@ public final class CommandRouter implements CommandDispatch {
       session.transaction.refuse(Refusals.READ_ONLY_REPLICA.reply());
       return true;
     }
-    if (core.routing().shards() == 0 && needsTopology(session, spec)) {
+    if (core.routing().shards() == 0 && needsTopology(session, batch, command, spec)) {
       return !core.topologyGate().holdOrRefuse(session);
     }
     if (local.paused().isActive()
@@ -143,12 +143,13 @@ public final class CommandRouter implements CommandDispatch {
     return hasStarted;
   }
 
-  private boolean needsTopology(ProxySession session, CommandSpec spec) {
+  private boolean needsTopology(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     boolean isQueued = session.transaction.isOpen();
     return switch (routes.of(spec)) {
       case ALWAYS_LOCAL, IMPOSSIBLE -> false;
       case TRANSACTION -> spec.name().equals("watch") || isQueued && spec.name().equals("unwatch");
-      case LOCAL -> isQueued || LocalCommands.needsTopology(spec);
+      case LOCAL -> isQueued || local.needsTopology(spec, batch, command);
       case SUBSCRIBE -> !spec.name().endsWith("unsubscribe");
       default -> true;
     };

@@ -91,12 +91,7 @@ sealed class ProxyConnection extends ClientChannelHandler implements ClientOutpu
   protected void onConnected() {
     out = new UnflushedOutput(channel, outputMemory);
     ClientRegistry registry = loop.registry();
-    boolean isDenied =
-        handoffSnapshot == null
-            && loop.processInfo().config().isProtected()
-            && !loop.users().isLoginRequired()
-            && channel.remoteAddress() instanceof InetSocketAddress remote
-            && !remote.getAddress().isLoopbackAddress();
+    boolean isDenied = isDenied();
     if (isDenied || !registry.tryEnter()) {
       loop.processInfo().rejected().increment();
       byte[] refusal = isDenied ? DENIED : TOO_MANY;
@@ -123,6 +118,25 @@ sealed class ProxyConnection extends ClientChannelHandler implements ClientOutpu
     }
   }
 
+  /** Protected mode waits for the database's users, which may include a password. */
+  private boolean isDenied() {
+    return handoffSnapshot == null
+        && loop.hasTopology()
+        && loop.processInfo().config().isProtected()
+        && !loop.users().isLoginRequired()
+        && channel.remoteAddress() instanceof InetSocketAddress remote
+        && !remote.getAddress().isLoopbackAddress();
+  }
+
+  /** Applies protected mode to a client that connected before the first topology. */
+  void closeIfDenied() {
+    if (isDenied()) {
+      loop.processInfo().rejected().increment();
+      append(DENIED, 0, DENIED.length);
+      session.closeWithoutPendingReplies();
+    }
+  }
+
   CommandDispatch dispatch() {
     return loop.router();
   }
@@ -146,16 +160,26 @@ sealed class ProxyConnection extends ClientChannelHandler implements ClientOutpu
   }
 
   /**
-   * @param isLoginOutdated whether the client may have authenticated against outdated ACL users
+   * Withdraws the access that the configuration file has granted, because the database has another
+   * user {@code default}. A client that has not logged in stays, and its held login can succeed.
+   *
+   * @param wasLoginRequired whether the file has a password
    */
-  void closeIfForbidden(boolean isLoginOutdated) {
-    if (session == null) {
+  void revokeEarlyLogin(boolean wasLoginRequired) {
+    ProxyClientInfo info = session.info();
+    if (handoffSnapshot != null || info.account() != loop.users().users().defaultUser()) {
       return;
     }
-    if (isLoginOutdated && handoffSnapshot == null) {
+    if (wasLoginRequired && info.authenticated()) {
       // This also drops the commands that wait for the first topology.
       session.closeNow();
-    } else if (session.info().isForbidden()) {
+    } else {
+      loop.users().onConnected(info);
+    }
+  }
+
+  void closeIfForbidden() {
+    if (session.info().isForbidden()) {
       channel.close();
     }
   }

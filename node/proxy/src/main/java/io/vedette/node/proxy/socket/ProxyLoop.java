@@ -3,7 +3,6 @@ package io.vedette.node.proxy.socket;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
-import io.vedette.auth.acl.User;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.control.wire.SentinelClient;
 import io.vedette.control.wire.SettingsReplication;
@@ -38,6 +37,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -171,18 +171,26 @@ class ProxyLoop implements ProxyCore.Shell {
         new SentinelClient(database.queries(), processInfo.config().sentinels())::ask);
     SettingsReplication settingsReplication = database.users();
     loop.execute(() -> users.setChangePublisher(settingsReplication::publish));
-    settingsReplication.subscribe(
-        loop,
-        rules -> {
-          User before = users.users().defaultUser().user();
-          if (users.applyChanges(rules)) {
-            // A starting proxy knows only the password in its configuration file, which the
-            // database may have replaced.
-            boolean isLoginOutdated =
-                !hasTopology && !before.rules().equals(users.users().defaultUser().user().rules());
-            List.copyOf(clients).forEach(client -> client.closeIfForbidden(isLoginOutdated));
-          }
-        });
+    settingsReplication.subscribe(loop, this::applyUsers);
+  }
+
+  private void applyUsers(Map<String, String> rules) {
+    String defaultRules = users.users().defaultUser().user().rules();
+    boolean wasLoginRequired = users.isLoginRequired();
+    if (!users.applyChanges(rules)) {
+      return;
+    }
+    // A starting proxy knows only the password in its configuration file, which the database may
+    // have replaced.
+    if (!hasTopology && !defaultRules.equals(users.users().defaultUser().user().rules())) {
+      List.copyOf(clients).forEach(client -> client.revokeEarlyLogin(wasLoginRequired));
+    }
+    List.copyOf(clients).forEach(ProxyConnection::closeIfForbidden);
+  }
+
+  /** Whether the first topology has arrived, and with it the database's users. */
+  boolean hasTopology() {
+    return hasTopology;
   }
 
   RequestParser parser() {
@@ -206,7 +214,10 @@ class ProxyLoop implements ProxyCore.Shell {
     loop.execute(
         () -> {
           updateClock();
-          hasTopology = true;
+          if (!hasTopology) {
+            hasTopology = true;
+            List.copyOf(clients).forEach(ProxyConnection::closeIfDenied);
+          }
           core.onTopology(topology);
         });
   }

@@ -19,6 +19,7 @@ class TopologyGateTest {
         "WATCH a",
         "LASTSAVE",
         "REPLCONF rdb-only 1",
+        "CONFIG GET save",
         "CONFIG REWRITE",
         "XINFO HELP",
         "ACL DELUSER a"
@@ -36,16 +37,7 @@ class TopologyGateTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {
-        "PING",
-        "INFO",
-        "ROLE",
-        "HELLO 3",
-        "CONFIG GET save",
-        "UNSUBSCRIBE",
-        "UNWATCH",
-        "QUIT"
-      })
+      strings = {"PING", "INFO", "ROLE", "HELLO 3", "SELECT 1", "UNSUBSCRIBE", "UNWATCH", "QUIT"})
   void localCommandsDoNotWait(String command) {
     assertThat(client.send(command).replies()).isNotEmpty().doesNotStartWith("-");
   }

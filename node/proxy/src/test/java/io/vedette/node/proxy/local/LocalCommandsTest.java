@@ -57,6 +57,7 @@ class LocalCommandsTest {
   @Test
   void requiresAuthenticationWhenAPasswordIsSet() {
     ProxyHarness locked = new ProxyHarness("secret");
+    locked.topology(topology(1, 1, 1));
     ProxyHarness.FakeClient guest = locked.client();
     guest.send("GET a", "AUTH wrong", "AUTH nobody secret", "AUTH default secret", "PING");
     String wrong = "-WRONGPASS invalid username-password pair or user is disabled.";
@@ -86,6 +87,7 @@ class LocalCommandsTest {
 
   @Test
   void authFailsIfNoPasswordIsConfigured() {
+    proxy.topology(topology(1, 1, 1));
     client.send("AUTH x");
     assertThat(client.replies()).startsWith("-ERR AUTH <password> called without any password");
   }
@@ -105,6 +107,7 @@ class LocalCommandsTest {
 
   @Test
   void clientsAreListedAndKilled() {
+    proxy.topology(topology(1, 1, 1));
     ProxyHarness.FakeClient other = proxy.client();
     client.send("CLIENT LIST");
     assertThat(client.replies()).contains("id=1 ").contains("id=2 ").contains("cmd=client|list");

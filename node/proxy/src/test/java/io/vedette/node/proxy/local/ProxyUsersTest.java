@@ -28,6 +28,20 @@ class ProxyUsersTest {
   }
 
   @Test
+  void aProxyWithoutATopologyAnswersOnlyHealthChecks() {
+    ProxyHarness starting = new ProxyHarness("secret");
+    FakeClient early = starting.client();
+
+    early.send("AUTH secret", "CLIENT SETNAME probe", "PING");
+    assertThat(early.replies()).isEqualTo("+OK|+OK|+PONG");
+    early.send("MONITOR", "CLIENT LIST", "ACL LIST", "CONFIG GET *", "CLIENT TRACKING ON BCAST");
+    assertThat(early.replies()).isEmpty();
+
+    starting.advance(ProxyHarness.PARK_TIMEOUT_MS);
+    assertThat(early.replies().split("\\|")).hasSize(5).allMatch(it -> it.startsWith("-LOADING"));
+  }
+
+  @Test
   void enforcesTheAclRulesOfTheClientsUser() {
     operator.send("ACL SETUSER anna on >pw ~a* +get +ping");
     assertThat(operator.replies()).isEqualTo("+OK");
@@ -82,6 +96,7 @@ class ProxyUsersTest {
     operator.send("ACL SETUSER anna on nopass", "CONFIG SET requirepass new");
     assertThat(told).containsOnlyKeys("anna", "default");
     ProxyHarness other = new ProxyHarness();
+    other.topology(ProxyHarness.topology(1, 1, 1));
     assertThat(other.users().applyChanges(told)).isTrue();
     assertThat(other.users().applyChanges(told)).isFalse();
     FakeClient client = other.client();
