@@ -54,6 +54,9 @@ port-base 10000
 proxy-port 6379
 {{- include "vedette.replicaPort" . }}
 protected-mode no
+{{- if not .Values.auth.enabled }}
+proxy-protected-mode no
+{{- end }}
 {{- if .Values.nodes.persistence.enabled }}
 appendonly yes
 {{- /* An upgrade keeps the policy that the release was installed with. */}}

@@ -32,7 +32,7 @@ public final class NodeDirectives {
 
   /** The {@code protected-mode} of the embedded proxy. */
   static final Directive<Boolean> PROXY_PROTECTED_MODE =
-      Directive.yesNo("proxy-protected-mode", false).immutable();
+      Directive.yesNo("proxy-protected-mode", true).immutable();
 
   static final Directive<List<String>> SENTINELS = Directive.texts("sentinels").immutable();
 

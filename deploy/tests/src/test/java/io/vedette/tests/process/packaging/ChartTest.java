@@ -96,6 +96,18 @@ class ChartTest {
   }
 
   @Test
+  void proxiesLeaveProtectedModeOnlyWithoutAPassword() {
+    String values = SECRETS + "proxies.count=1";
+    assertThat(helm("template", "--set", values).ofSuccess())
+        .contains("protected-mode yes")
+        .doesNotContain("proxy-protected-mode");
+    String open = values + ",auth.enabled=false,auth.existingSecret=";
+    assertThat(helm("template", "--set", open).ofSuccess())
+        .contains("proxy-protected-mode no")
+        .doesNotContain("protected-mode yes");
+  }
+
+  @Test
   void alertsReadOnlyTheMetricsOfTheirRelease() {
     String values = "monitoring.podMonitor.enabled=true,monitoring.prometheusRule.enabled=true";
     assertThat(list(spec(values, "PrometheusRule", "vedette"), "groups"))

@@ -51,12 +51,9 @@ public final class ProxyDirectives {
 
   static final Directive<String> PASSWORD = LoginDirectives.REQUIREPASS.immutable();
 
-  /**
-   * Whether protected mode is on. It is off by default, because proxies of earlier releases had
-   * none.
-   */
+  /** Whether remote clients are rejected while the user {@code default} has no password. */
   static final Directive<Boolean> PROTECTED_MODE =
-      Directive.yesNo("protected-mode", false).immutable();
+      Directive.yesNo("protected-mode", true).immutable();
 
   static final Directive<String> MASTER_AUTH = Directive.password("masterauth").immutable();
   static final Directive<Integer> DATABASES =
