@@ -179,6 +179,16 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   }
 
   @Override
+  public CompletableFuture<Void> deliverSettings() {
+    return wire.settings().deliver(List.of());
+  }
+
+  @Override
+  public CompletableFuture<Void> deliverUsers() {
+    return wire.users().deliver(List.of());
+  }
+
+  @Override
   public boolean isPasswordOverridden() {
     return defaultUser.isPasswordOverridden();
   }

@@ -3,6 +3,7 @@ package io.vedette.sentinel.api;
 import io.vedette.auth.acl.User;
 import io.vedette.auth.file.AclFile;
 import io.vedette.auth.login.AclReplies;
+import io.vedette.auth.login.Request;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.resp.ErrorReply;
 import io.vedette.protocol.resp.ReplyBuffer;
@@ -46,10 +47,19 @@ final class SentinelAclCommands {
   }
 
   private void run(SentinelSession session, String[] args, ReplyBuffer out) {
-    if (session.asked.spec().ownName().equals("setuser") && args[2].equals(User.DEFAULT)) {
+    Request asked = session.asked;
+    String name = asked.spec().ownName();
+    if (name.equals("setuser") && args[2].equals(User.DEFAULT)) {
       throw OWN_USER;
     }
-    answer(session, args, out);
+    if (name.equals("setuser") || name.equals("deluser")) {
+      ReplyBuffer reply = new ReplyBuffer();
+      session.asked = asked.replyingTo(reply);
+      answer(session, args, reply);
+      session.answerAfter(context.control().deliverUsers(), reply.toByteArray());
+    } else {
+      answer(session, args, out);
+    }
   }
 
   private void answer(SentinelSession session, String[] args, ReplyBuffer out) {

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 
 /**
  * Implements CONFIG for database-wide settings, for clients that do not use a proxy. A master
@@ -70,7 +70,7 @@ final class SentinelConfigCommands {
       return;
     }
     if (!DatabaseSize.NAMES.containsAll(names)) {
-      ask(session, args, reply -> reply);
+      ask(session, args, session.wire::answer);
       return;
     }
     ViewReply.send(
@@ -93,7 +93,7 @@ final class SentinelConfigCommands {
     if (hasBackupSetting) {
       setBackups(session, List.of(args).subList(2, args.length), out);
     } else if (!hasSizeSetting) {
-      ask(session, toDatabase(args), reply -> broadcastAccepted(args, reply));
+      change(session, toDatabase(args), names -> broadcastAccepted(args, names));
     } else if (args.length != FIRST_VALUE + 1) {
       out.error(
           "ERR CONFIG SET cannot combine 'shards', 'replicas' or 'nodes' with other"
@@ -117,7 +117,7 @@ final class SentinelConfigCommands {
             ? control.backupConfig().set(pairs)
             : BackupQueries.NO_PERMISSION;
     if (answer.equals(BackupConfig.OK)) {
-      out.ok();
+      session.answerAfter(control.deliverSettings(), OK);
     } else {
       out.error(answer);
     }
@@ -152,28 +152,24 @@ final class SentinelConfigCommands {
       if (control.storedSettings().containsKey(name)) {
         control.removeSetting(name, limit.defaultValue().toString());
       }
-      out.ok();
+      session.answerAfter(control.deliverSettings(), OK);
     } else if (!BackupQueries.SETTINGS.contains(name)) {
-      ask(
+      change(
           session,
           new String[] {ProxyCommands.VEDETTE, ProxyCommands.UNSET, name},
           this::broadcastRemoval);
     } else if (context.users().defaultUserGuard().effectiveUser(session).isUnlimited()) {
       control.backupConfig().configured(name).forEach(control::removeSetting);
-      out.ok();
+      session.answerAfter(control.deliverSettings(), OK);
     } else {
       out.error(BackupQueries.NO_PERMISSION);
     }
   }
 
   /** Removes the setting that a master has reverted from all other processes. */
-  private byte[] broadcastRemoval(byte[] reply) {
-    if (reply[0] == '-') {
-      return reply;
-    }
-    String[] nameAndValue = ReplyDecoder.parse(reply, 0, reply.length).text().split(" ", 2);
+  private void broadcastRemoval(String reverted) {
+    String[] nameAndValue = reverted.split(" ", 2);
     control.removeSetting(nameAndValue[0], nameAndValue[1]);
-    return OK;
   }
 
   /** Rewrites CONFIG SET as {@code VEDETTE CONFIG}, its database-wide form. */
@@ -185,20 +181,30 @@ final class SentinelConfigCommands {
   }
 
   /** Broadcasts the settings that a master has accepted to all other processes. */
-  private byte[] broadcastAccepted(String[] args, byte[] reply) {
-    if (reply[0] == '-') {
-      return reply;
-    }
-    String names = ReplyDecoder.parse(reply, 0, reply.length).text();
+  private void broadcastAccepted(String[] args, String names) {
     int value = FIRST_VALUE;
     for (String name : names.split(" ")) {
       control.broadcastSetting(name, args[value]);
       value += 2;
     }
-    return OK;
   }
 
-  private void ask(SentinelSession session, String[] command, UnaryOperator<byte[]> answer) {
+  /** Lets a master validate a change, and replies once the reachable processes have it. */
+  private void change(SentinelSession session, String[] command, Consumer<String> broadcast) {
+    ask(
+        session,
+        command,
+        reply -> {
+          if (reply[0] == '-') {
+            session.wire.answer(reply);
+          } else {
+            broadcast.accept(ReplyDecoder.parse(reply, 0, reply.length).text());
+            control.deliverSettings().thenRun(() -> session.wire.answer(OK));
+          }
+        });
+  }
+
+  private void ask(SentinelSession session, String[] command, Consumer<byte[]> onReply) {
     session.defer();
     int protocol = session.protocol();
     byte[] request = CommandText.ofUtf8(command);
@@ -209,11 +215,7 @@ final class SentinelConfigCommands {
               topology.shards().stream().findFirst().map(it -> it.masterCopy().endpoint());
           if (endpoint.isPresent()) {
             control.queryCopy(
-                endpoint.get(),
-                DatabaseCheck.of(topology),
-                protocol,
-                request,
-                reply -> session.wire.answer(answer.apply(reply)));
+                endpoint.get(), DatabaseCheck.of(topology), protocol, request, onReply);
           } else {
             session.wire.answer(NO_MASTER);
           }

@@ -92,6 +92,12 @@ public interface SentinelControl {
   /** Removes a database-wide setting. Its tombstone stores the fallback value. */
   void removeSetting(String directive, String fallback);
 
+  /** Completes when the reachable processes have the changes of settings so far. */
+  CompletableFuture<Void> deliverSettings();
+
+  /** Completes when the reachable processes have the changes of users so far. */
+  CompletableFuture<Void> deliverUsers();
+
   /** Returns all database-wide settings, including the internal ones. */
   Map<String, String> storedSettings();
 

@@ -6,6 +6,7 @@ import io.vedette.auth.login.ClientStats;
 import io.vedette.auth.login.Request;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /** State of one client of the Sentinel API. Confined to the port's event loop. */
 final class SentinelSession extends ClientState {
@@ -53,6 +54,12 @@ final class SentinelSession extends ClientState {
   /** Defers the current command's reply, which {@link Wire#answer} must deliver. */
   void defer() {
     waiting = true;
+  }
+
+  /** Defers the current command's reply until other processes have applied its change. */
+  void answerAfter(CompletableFuture<Void> delivered, byte[] reply) {
+    defer();
+    delivered.thenRun(() -> wire.answer(reply));
   }
 
   @Override

@@ -62,6 +62,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   volatile String asked = "";
   volatile String copyReply = "+proper-name\r\n";
   volatile String told = "";
+  volatile CompletableFuture<Void> delivery = CompletableFuture.completedFuture(null);
   volatile List<String> reconnected = List.of();
   volatile boolean shutDown;
   volatile boolean isDiagnosisBroken;
@@ -191,6 +192,16 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   @Override
   public void broadcastSetting(String directive, String value) {
     told = directive + " " + value;
+  }
+
+  @Override
+  public CompletableFuture<Void> deliverSettings() {
+    return delivery;
+  }
+
+  @Override
+  public CompletableFuture<Void> deliverUsers() {
+    return delivery;
   }
 
   @Override

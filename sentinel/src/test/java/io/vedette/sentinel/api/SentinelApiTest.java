@@ -10,9 +10,12 @@ import io.vedette.runtime.Release;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reply shapes and error texts of the Sentinel API, byte for byte where clients depend on them. */
 class SentinelApiTest {
@@ -119,6 +122,20 @@ class SentinelApiTest {
     assertThat(client.call("CONFIG GET save")).isEqualTo("+proper-name");
     assertThat(fixture.sentinel.asked).endsWith("CONFIG $3 GET $4 save ");
     assertThat(client.call("CONFIG REWRITE")).startsWith("-ERR unknown subcommand 'REWRITE'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ACL SETUSER anna", "CONFIG SET hz 7", "CONFIG UNSET maxclients"})
+  void theReplyToAChangeWaitsForTheOtherProcesses(String change) throws IOException {
+    CompletableFuture<Void> delivery = new CompletableFuture<>();
+    fixture.sentinel.delivery = delivery;
+
+    client.send(change);
+    client.send("PING");
+    await().until(() -> delivery.getNumberOfDependents() == 1);
+    delivery.complete(null);
+
+    assertThat(List.of(client.read(), client.read())).containsExactly("+OK", "+PONG");
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.runtime.config.Directive;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -122,6 +123,30 @@ class ProxyConfigCommandsTest {
     answer("b", "+OK");
     proxy.advance(5_010);
     assertThat(client.replies()).isEqualTo("+OK");
+  }
+
+  @Test
+  void theNextNodeValidatesASettingIfTheFirstIsUnreachable() {
+    client.send("CONFIG SET repl-backlog-size 1gb");
+    proxy.advance(5_010);
+    answer("b", "+OK");
+    answer("c", "+OK");
+    assertThat(client.replies()).isEqualTo("+OK");
+    assertThat(proxy.told).containsKey("repl-backlog-size");
+  }
+
+  @Test
+  void theReplyToAChangeWaitsForTheOtherProcesses() {
+    CompletableFuture<Void> delivered = new CompletableFuture<>();
+    proxy.settings.setDelivery(() -> delivered);
+    ProxyHarness.FakeClient other = proxy.client().send("CONFIG UNSET maxclients");
+    client.send("CONFIG SET repl-backlog-size 1gb");
+    List.of("a", "b", "c").forEach(node -> answer(node, "+OK"));
+    assertThat(client.replies() + other.replies()).isEmpty();
+
+    delivered.complete(null);
+
+    assertThat(List.of(client.replies(), other.replies())).containsOnly("+OK");
   }
 
   @Test

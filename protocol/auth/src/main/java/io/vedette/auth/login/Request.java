@@ -19,6 +19,11 @@ public record Request(CommandBatch batch, int command, CommandSpec spec, ReplyBu
   private static final ErrorReply NOT_AN_INTEGER =
       new ErrorReply("ERR value is not an integer or out of range");
 
+  /** Returns the same command with another buffer, for a reply that is sent later. */
+  public Request replyingTo(ReplyBuffer other) {
+    return new Request(batch, command, spec, other);
+  }
+
   /** Returns the number of arguments, including the command and subcommand names. */
   int argumentCount() {
     return batch.argumentCount(command);

@@ -38,7 +38,6 @@ public final class ControlTransport implements AutoCloseable {
   private static final int SHUTDOWN_QUIET_PERIOD_MS = 0;
   private static final int SHUTDOWN_TIMEOUT_MS = 500;
   private static final int KEEPALIVE_MS = 10_000;
-  private static final String MERGE_USERS = "merge-users";
 
   private final ProcessIdentity self;
   private final PeerAuthentication peerAuth;
@@ -53,6 +52,7 @@ public final class ControlTransport implements AutoCloseable {
   private final SettingsReplication settings = newReplication(ControlFrames.SETTINGS);
   private final PeerQueries queries = new PeerQueries(loop, this::sendQueryFrame);
 
+  private final ChangeDelivery userDelivery;
   private final TakeoverServer takeover;
   private final Runnable tick = new PeriodicTask("control plane timer", this::tick);
   private long lastTickMs;
@@ -117,12 +117,9 @@ public final class ControlTransport implements AutoCloseable {
         ReachabilityCheck.SUBJECT,
         _ ->
             CompletableFuture.completedFuture(ReachabilityCheck.encodeReply(port.recentCallers())));
-    queries.answer(
-        MERGE_USERS,
-        encoded -> {
-          users.merge(encoded);
-          return CompletableFuture.completedFuture("");
-        });
+    this.userDelivery = newDelivery("users", users);
+    users.setDelivery(userDelivery);
+    settings.setDelivery(newDelivery("settings", settings));
   }
 
   /**
@@ -240,6 +237,11 @@ public final class ControlTransport implements AutoCloseable {
     return new SettingsReplication(kind, loop, this::sendReplicationFrame, this::dependents);
   }
 
+  private ChangeDelivery newDelivery(String name, SettingsReplication replication) {
+    return new ChangeDelivery(
+        name, replication, queries, loop, peers::isOpen, () -> awaitsDatabaseId);
+  }
+
   /**
    * Sends a frame with users or settings. During a takeover, two processes have the same control
    * address, and the old one sends its changes to the new one, which forwards them. The new one
@@ -321,10 +323,9 @@ public final class ControlTransport implements AutoCloseable {
     return users;
   }
 
-  /** Sends the users directly to a peer. Completes when the peer has notified its listeners. */
+  /** Sends the users directly to a peer. Completes when the peer has applied them. */
   public CompletableFuture<String> sendUsers(Endpoint peer) {
-    return CompletableFuture.supplyAsync(users::encode, loop)
-        .thenCompose(encoded -> queries.ask(peer, MERGE_USERS, encoded));
+    return userDelivery.sendTo(peer);
   }
 
   /** Returns the database-wide settings, by directive name. */

@@ -37,6 +37,10 @@ final class PeerConnections {
     return openPeers;
   }
 
+  boolean isOpen(Endpoint peer) {
+    return peers.containsKey(peer) && peers.get(peer).isOpen();
+  }
+
   boolean areAllOpen() {
     return openPeers.size() == peers.size();
   }

@@ -13,11 +13,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -48,6 +50,9 @@ public final class SettingsReplication {
   private final Supplier<Collection<Endpoint>> dependents;
   private final List<Consumer<Map<String, String>>> listeners = new ArrayList<>();
 
+  /** The executors on which listeners run later. */
+  private final Set<Executor> listenerThreads = new HashSet<>();
+
   /** The peers that have acknowledged the current entries. */
   private final Set<Endpoint> inSync = new HashSet<>();
 
@@ -58,6 +63,8 @@ public final class SettingsReplication {
   private long appliedUpdates;
   private Supplier<List<Endpoint>> sentinels = List::of;
   private LwwStore store = LwwStore.NONE;
+  private Function<Collection<Endpoint>, CompletableFuture<Void>> delivery =
+      _ -> CompletableFuture.completedFuture(null);
   private volatile boolean hasCompared;
   private volatile Map<String, String> texts = Map.of();
   private volatile Map<String, String> tombstones = Map.of();
@@ -125,6 +132,37 @@ public final class SettingsReplication {
         });
   }
 
+  /**
+   * Returns a future that completes when all connected processes have applied the changes so far,
+   * or after {@value ChangeDelivery#TIMEOUT_MS} ms. It never fails. Thread-safe.
+   *
+   * @param directPeers processes that get the changes even if no sentinel forwards them
+   */
+  public CompletableFuture<Void> deliver(Collection<Endpoint> directPeers) {
+    return delivery.apply(directPeers);
+  }
+
+  /** Must be called before another thread gets this instance. */
+  void setDelivery(ChangeDelivery changeDelivery) {
+    delivery = changeDelivery::deliver;
+  }
+
+  /** Returns a future that completes when all listeners have seen the current entries. */
+  CompletableFuture<Void> whenApplied() {
+    long includedUpdates = appliedUpdates;
+    return CompletableFuture.allOf(
+            listenerThreads.stream()
+                .map(executor -> CompletableFuture.runAsync(() -> {}, executor))
+                .toArray(CompletableFuture[]::new))
+        .thenComposeAsync(
+            // A listener skips its notification while a local change is pending.
+            _ ->
+                includedUpdates == submittedUpdates.get()
+                    ? CompletableFuture.completedFuture(null)
+                    : whenApplied(),
+            thread);
+  }
+
   private void submit(String name, BooleanSupplier change) {
     submittedUpdates.incrementAndGet();
     thread.execute(
@@ -163,6 +201,7 @@ public final class SettingsReplication {
   public void subscribe(Executor executor, Consumer<Map<String, String>> listener) {
     subscribe(
         values -> {
+          listenerThreads.add(executor);
           long includedUpdates = appliedUpdates;
           executor.execute(
               () -> {
@@ -267,6 +306,7 @@ public final class SettingsReplication {
   /** Merges entries that may be incomplete, so they do not count for {@link #hasCompared}. */
   void merge(String encoded) {
     if (entries.mergeLines(List.of(encoded.split("\n")))) {
+      repeatEarlyChanges();
       onChange();
       sendToOutOfSyncPeers(peers());
     }
@@ -283,6 +323,14 @@ public final class SettingsReplication {
     tombstones = Map.copyOf(entries.tombstones());
     removalCounts = Map.copyOf(entries.removalCounts());
     listeners.forEach(listener -> listener.accept(texts));
+  }
+
+  List<Endpoint> sentinels() {
+    return sentinels.get();
+  }
+
+  Collection<Endpoint> dependents() {
+    return dependents.get();
   }
 
   private Set<Endpoint> peers() {

@@ -23,7 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +84,66 @@ class ControlTransportTest {
         second.users().publish("anna", "deleted");
         awaitUsers(first, Map.of("anna", "deleted"));
       }
+    }
+  }
+
+  private static void awaitConnected(ControlTransport sentinel, ControlTransport... proxies) {
+    for (ControlTransport proxy : proxies) {
+      await().until(() -> proxy.openPeers().contains(sentinel.control()));
+      await().until(() -> sentinel.openPeers().contains(proxy.control()));
+    }
+  }
+
+  @Test
+  void aDeliveryWaitsForTheListenersOfOtherProcesses() throws Exception {
+    Map<String, String> applied = new ConcurrentHashMap<>();
+    Executor slowLoop = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
+    try (ControlTransport sentinel = startSentinel();
+        ControlTransport first = startProxy(freeAddress());
+        ControlTransport second = startProxy(freeAddress())) {
+      second.users().subscribe(slowLoop, applied::putAll);
+      awaitConnected(sentinel, first, second);
+
+      for (ControlTransport origin : List.of(first, sentinel)) {
+        origin.users().publish("anna", "from " + origin);
+        origin.users().deliver(List.of(freeAddress())).get();
+        assertThat(applied).containsEntry("anna", "from " + origin);
+      }
+    }
+  }
+
+  @Test
+  void aDeliveryGivesUpOnAPausedProcessWhichGetsTheChangeLater() throws Exception {
+    CompletableFuture<Void> resumed = new CompletableFuture<>();
+    try (ControlTransport sentinel = startSentinel();
+        ControlTransport proxy = startProxy(freeAddress());
+        ControlTransport paused = startProxy(freeAddress())) {
+      awaitConnected(sentinel, proxy, paused);
+      paused.thread().execute(resumed::join);
+
+      proxy.users().publish("anna", "deleted");
+      try {
+        proxy.users().deliver(List.of()).get();
+        assertThat(paused.users().texts()).isEmpty();
+      } finally {
+        resumed.complete(null);
+      }
+
+      awaitUsers(paused, Map.of("anna", "deleted"));
+    }
+  }
+
+  @Test
+  void aProcessThatAwaitsItsDatabaseIdTakesNoDeliveredUsers() throws Exception {
+    try (ControlTransport sentinel = startSentinel();
+        ControlTransport proxy = startProxy(freeAddress())) {
+      awaitConnected(sentinel, proxy);
+      sentinel.awaitDatabaseId();
+
+      proxy.users().publish("anna", "on");
+      proxy.sendUsers(sentinelAddress).get();
+
+      assertThat(sentinel.users().texts()).isEmpty();
     }
   }
 

@@ -238,8 +238,7 @@ class PortAccessIT {
     try (RespClient admin = connect(cluster.proxy());
         RespClient ann = connect(cluster.proxy())) {
       admin.require("ACL", "SETUSER", "ann", "on", ">pw", "~a*", "+@all");
-      // A new user reaches the proxy's threads asynchronously.
-      await().atMost(WAIT_TIMEOUT).until(() -> ann.call("AUTH", "ann", "pw").is("OK"));
+      ann.require("AUTH", "ann", "pw");
       assertThat(ann.call("EVAL", "return redis.call('SET', KEYS[1], 1)", "1", "a").text())
           .isEqualTo("OK");
       assertThat(ann.call("EVAL", "return redis.call('SET', 'b', 1)", "0").text())

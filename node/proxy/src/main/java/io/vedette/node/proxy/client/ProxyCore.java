@@ -347,6 +347,11 @@ public final class ProxyCore implements UpstreamContext {
     return shell.wallMicros();
   }
 
+  /** Returns the client sessions of this loop. */
+  public Iterable<ProxySession> sessions() {
+    return shell.sessions();
+  }
+
   @Override
   public void flushSubscriptions() {
     subscriptionsAreDirty = true;

@@ -23,6 +23,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Holds the proxy's own settings for CONFIG, and its view of the database-wide ones. Thread-safe.
@@ -54,6 +55,8 @@ public final class ProxySettings {
   private Map<String, Long> knownRemovalCounts = Map.of();
   private BiConsumer<String, String> publisher = (_, _) -> {};
   private BiConsumer<String, String> remover = (_, _) -> {};
+  private volatile Supplier<CompletableFuture<Void>> delivery =
+      () -> CompletableFuture.completedFuture(null);
   private volatile BiFunction<String, String, CompletableFuture<String>> sentinel =
       (subject, text) ->
           CompletableFuture.failedFuture(
@@ -91,6 +94,16 @@ public final class ProxySettings {
       BiConsumer<String, String> onChange, BiConsumer<String, String> onRemoval) {
     publisher = onChange;
     remover = onRemoval;
+  }
+
+  /** Sets the action that {@link #deliverChanges} runs. */
+  public void setDelivery(Supplier<CompletableFuture<Void>> action) {
+    delivery = action;
+  }
+
+  /** See {@link io.vedette.control.wire.SettingsReplication#deliver}. */
+  public CompletableFuture<Void> deliverChanges() {
+    return delivery.get();
   }
 
   /**

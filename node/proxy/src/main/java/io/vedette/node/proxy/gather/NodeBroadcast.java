@@ -15,12 +15,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Sends a CONFIG command to every node of the database. One shard copy per node receives it,
  * because the copies on a node share their configuration. One node is asked first; if it rejects
- * the command, the others are not asked.
+ * the command, the others are not asked. A change that is published skips unreachable nodes.
  */
 public final class NodeBroadcast {
   private static final byte[] OK = "+OK\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -30,6 +29,15 @@ public final class NodeBroadcast {
 
   /** A silent node consents, so that it hardly delays the change on the others. */
   private static final long CHECK_TIMEOUT_MS = 500;
+
+  /** Publishes a change to all processes, including the nodes that miss the request. */
+  public interface Publisher {
+    /**
+     * @param reply the reply of the node that has accepted the change
+     * @param onDelivered runs on the event loop when the reachable processes have the change
+     */
+    void publish(byte[] reply, Runnable onDelivered);
+  }
 
   private record Asked(String node, int shard, Endpoint copy) {
     String refused(byte[] reply) {
@@ -42,16 +50,13 @@ public final class NodeBroadcast {
   private final PendingCommand place;
   private final byte[] request;
   private final List<Asked> nodes;
-  private final Optional<Consumer<byte[]>> publishAction;
+  private final Optional<Publisher> publishAction;
   private final List<String> refusals = new ArrayList<>();
   private int missing;
   private byte[] checkRefusal;
 
   private NodeBroadcast(
-      ProxyCore core,
-      PendingCommand place,
-      byte[] request,
-      Optional<Consumer<byte[]>> publishAction) {
+      ProxyCore core, PendingCommand place, byte[] request, Optional<Publisher> publishAction) {
     this.publishAction = publishAction;
     this.core = core;
     this.place = place;
@@ -62,15 +67,11 @@ public final class NodeBroadcast {
   /**
    * Replies OK once all nodes have. The client's next commands wait for that.
    *
-   * @param publishAction gets the reply of the first node if that accepts, to publish the change
-   *     for unreachable nodes
+   * @param publishAction runs if the first node accepts; empty if the change must reach every node
    */
   public static void ask(
-      ProxyCore core,
-      ProxySession session,
-      byte[] request,
-      Optional<Consumer<byte[]>> publishAction) {
-    new NodeBroadcast(core, session.begin(Kind.READ, 0), request, publishAction).begin();
+      ProxyCore core, ProxySession session, byte[] request, Optional<Publisher> publishAction) {
+    new NodeBroadcast(core, session.begin(Kind.READ, 0), request, publishAction).askFirst(0);
     session.pauseUntilAnswered();
   }
 
@@ -83,7 +84,7 @@ public final class NodeBroadcast {
       ProxySession session,
       byte[] check,
       byte[] request,
-      Optional<Consumer<byte[]>> publishAction) {
+      Optional<Publisher> publishAction) {
     new NodeBroadcast(core, session.begin(Kind.READ, 0), request, publishAction).check(check);
     session.pauseUntilAnswered();
   }
@@ -103,7 +104,7 @@ public final class NodeBroadcast {
       return;
     }
     if (checkRefusal == null) {
-      begin();
+      askFirst(0);
     } else {
       place.answer(checkRefusal);
     }
@@ -123,43 +124,40 @@ public final class NodeBroadcast {
     return List.copyOf(byName.values());
   }
 
-  private void begin() {
-    Asked first = nodes.getFirst();
-    core.shard(first.shard)
-        .ask(
-            first.copy,
-            PROTOCOL,
-            request,
-            reply -> {
-              if (reply[0] != '-') {
-                publishAction.ifPresent(action -> action.accept(reply));
-              }
-              if (reply[0] == '-') {
-                place.answer(reply);
-              } else if (nodes.size() == 1) {
-                place.answer(OK);
-              } else {
-                sendToOtherNodes();
-              }
-            });
+  private void askFirst(int index) {
+    Asked node = nodes.get(index);
+    core.shard(node.shard).ask(node.copy, PROTOCOL, request, reply -> onFirstReply(index, reply));
   }
 
-  private void sendToOtherNodes() {
-    missing = nodes.size() - 1;
-    for (Asked node : nodes.subList(1, nodes.size())) {
-      core.shard(node.shard).ask(node.copy, PROTOCOL, request, reply -> onReply(node, reply));
+  private void onFirstReply(int index, byte[] reply) {
+    List<Asked> others = nodes.subList(index + 1, nodes.size());
+    if (reply[0] != '-') {
+      missing = others.size() + 1;
+      publishAction.ifPresentOrElse(it -> it.publish(reply, this::onPartDone), this::onPartDone);
+      for (Asked node : others) {
+        core.shard(node.shard).ask(node.copy, PROTOCOL, request, its -> onReply(node, its));
+      }
+    } else if (isMissed(reply) && !others.isEmpty()) {
+      askFirst(index + 1);
+    } else {
+      place.answer(reply);
     }
   }
 
   /** Whether the node has missed the request, but will apply the published change. */
-  private static boolean isMissed(byte[] reply) {
-    return new String(reply, StandardCharsets.UTF_8).startsWith(ShardState.UNREACHED);
+  private boolean isMissed(byte[] reply) {
+    return publishAction.isPresent()
+        && new String(reply, StandardCharsets.UTF_8).startsWith(ShardState.UNREACHED);
   }
 
   private void onReply(Asked node, byte[] reply) {
-    if (reply[0] == '-' && !(publishAction.isPresent() && isMissed(reply))) {
+    if (reply[0] == '-' && !isMissed(reply)) {
       refusals.add(node.refused(reply));
     }
+    onPartDone();
+  }
+
+  private void onPartDone() {
     if (--missing > 0) {
       return;
     }

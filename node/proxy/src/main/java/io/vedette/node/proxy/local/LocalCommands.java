@@ -100,7 +100,7 @@ public final class LocalCommands {
             processInfo.settings(),
             processInfo.config().databaseDirectives(),
             processInfo.commands(),
-            new ClusterSizeCommands(core, processInfo.settings(), loop));
+            loop);
   }
 
   /**
@@ -248,7 +248,7 @@ public final class LocalCommands {
       case "client" -> clients.run(call);
       case "info" -> info.info(call);
       case "config" -> config(call);
-      case "acl" -> acl.answer(call.request(), client);
+      case "acl" -> acl(call);
       case "save", "bgsave", "lastsave", "replconf", "sync" -> saves.run(call);
       case "module" -> out.array(0);
       case "monitor" -> monitors.add(call.session());
@@ -312,6 +312,28 @@ public final class LocalCommands {
     }
   }
 
+  private void acl(LocalCall call) {
+    acl.answer(call.request(), call.session().info());
+    if (call.is(1, "SETUSER") || call.is(1, "DELUSER")) {
+      closeForbidden(call.session());
+      DelayedReply.until(users.deliverChanges(), call, loop);
+    }
+  }
+
+  /** The other event loops close their clients when the change reaches them. */
+  private void closeForbidden(ProxySession requester) {
+    for (ProxySession session : core.sessions()) {
+      if (!session.info().isForbidden()) {
+        continue;
+      }
+      if (session == requester) {
+        session.closeAfterThisReply();
+      } else {
+        session.closeNow();
+      }
+    }
+  }
+
   /** Handles CONFIG. Setting {@code requirepass} changes the default user database-wide. */
   private void config(LocalCall call) {
     String required = SettingOverrides.ALSO_REQUIRED.get(call.spec().name());
@@ -330,6 +352,7 @@ public final class LocalCommands {
         && call.is(2, "requirepass")) {
       users.password(call.latin1(3));
       call.out().ok();
+      DelayedReply.until(users.deliverChanges(), call, loop);
     } else {
       config.run(call);
     }

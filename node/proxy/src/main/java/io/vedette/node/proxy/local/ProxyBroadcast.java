@@ -24,6 +24,7 @@ final class ProxyBroadcast {
 
   private final ProxyCore core;
   private final boolean isList;
+  private final boolean needsAllProxies;
   private final boolean targetsOneClient;
   private final StringBuilder lines = new StringBuilder();
   private final List<String> failures = new ArrayList<>();
@@ -37,6 +38,7 @@ final class ProxyBroadcast {
   private ProxyBroadcast(ProxyCore core, LocalCall call) {
     this.core = core;
     this.isList = call.is(1, "LIST");
+    this.needsAllProxies = needsAllProxies(call);
     this.targetsOneClient =
         call.is(1, "UNBLOCK")
             || call.is(1, "KILL") && call.arguments() == 3
@@ -53,9 +55,15 @@ final class ProxyBroadcast {
     };
   }
 
+  /** A list may omit a silent proxy, and a setting reaches that proxy later. */
+  private static boolean needsAllProxies(LocalCall call) {
+    return !call.is(1, "LIST") && !call.is(0, "CONFIG");
+  }
+
   /** Takes the local reply out of the call and answers later, unless that reply is final. */
   static void start(ProxyCore core, PeerProxies peers, Executor loop, LocalCall call) {
-    List<Peer> asked = call.is(1, "LIST") ? peers.reachable(core.nowMs()) : peers.all(core.nowMs());
+    List<Peer> asked =
+        needsAllProxies(call) ? peers.all(core.nowMs()) : peers.reachable(core.nowMs());
     if (!asked.isEmpty()) {
       new ProxyBroadcast(core, call).send(call, asked, peers.transport(), loop);
     }
@@ -88,7 +96,7 @@ final class ProxyBroadcast {
     }
     if (reply != null) {
       merge(peer.name(), reply);
-    } else if (!isList) {
+    } else if (needsAllProxies) {
       failures.add(peer.name() + " (no reply)");
     }
     if (--missing == 0 || hasFoundTarget()) {

@@ -7,6 +7,7 @@ import io.vedette.node.proxy.config.DatabaseDirectives;
 import io.vedette.node.proxy.config.ProxySettings;
 import io.vedette.node.proxy.gather.ConfigOverlay;
 import io.vedette.node.proxy.gather.NodeBroadcast;
+import io.vedette.node.proxy.gather.NodeBroadcast.Publisher;
 import io.vedette.node.proxy.gather.Scatter;
 import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.protocol.resp.CommandText;
@@ -23,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -44,14 +47,16 @@ final class ProxyConfigCommands {
   private final CommandCounter commands;
   private final Scatter scatter;
   private final ClusterSizeCommands size;
+  private final Executor loop;
 
   ProxyConfigCommands(
       ProxyCore core,
       ProxySettings own,
       DatabaseDirectives databaseDirectives,
       CommandCounter commands,
-      ClusterSizeCommands size) {
-    this.size = size;
+      Executor loop) {
+    this.loop = loop;
+    this.size = new ClusterSizeCommands(core, own, loop);
     this.core = core;
     this.own = own;
     this.databaseDirectives = databaseDirectives;
@@ -145,7 +150,7 @@ final class ProxyConfigCommands {
    * Returns an action that publishes the settings database-wide, also for nodes that join later;
    * empty if any of them is node-local.
    */
-  private Optional<Consumer<byte[]>> publishAction(List<String> pairs) {
+  private Optional<Publisher> publishAction(List<String> pairs) {
     Map<String, String> shared = new TreeMap<>();
     for (int i = 0; i < pairs.size(); i += 2) {
       String value = pairs.get(i + 1);
@@ -154,7 +159,19 @@ final class ProxyConfigCommands {
     // A node-local setting is not stored database-wide, so it must reach every node now.
     return shared.size() * 2 < pairs.size()
         ? Optional.empty()
-        : Optional.of(_ -> shared.forEach(own::publishSetting));
+        : Optional.of(delivering(_ -> shared.forEach(own::publishSetting)));
+  }
+
+  private Publisher delivering(Consumer<byte[]> publish) {
+    return (reply, onDelivered) -> {
+      publish.accept(reply);
+      CompletableFuture<Void> delivered = own.deliverChanges();
+      if (delivered.isDone()) {
+        onDelivered.run();
+      } else {
+        delivered.thenRunAsync(onDelivered, loop);
+      }
+    };
   }
 
   private void change(LocalCall call, List<String> pairs) {
@@ -214,6 +231,7 @@ final class ProxyConfigCommands {
       unsetOnNodes(call, name);
     } else {
       call.out().ok();
+      DelayedReply.until(own.deliverChanges(), call, loop);
     }
   }
 
@@ -223,7 +241,8 @@ final class ProxyConfigCommands {
         call.session(),
         CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.UNSET, name),
         Optional.of(
-            reply -> own.removeSetting(name, ReplyBytes.textOf(reply, 0).split(" ", 2)[1])));
+            delivering(
+                reply -> own.removeSetting(name, ReplyBytes.textOf(reply, 0).split(" ", 2)[1]))));
   }
 
   private void resetStatistics(LocalCall call) {
@@ -231,7 +250,7 @@ final class ProxyConfigCommands {
     scatter.all(call.session(), call.batch(), call.command(), call.spec(), null);
   }
 
-  private void atEveryNode(LocalCall call, Optional<Consumer<byte[]>> publishAction) {
+  private void atEveryNode(LocalCall call, Optional<Publisher> publishAction) {
     NodeBroadcast.ask(core, call.session(), request(call), publishAction);
   }
 

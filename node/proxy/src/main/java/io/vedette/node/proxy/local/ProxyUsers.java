@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -37,6 +38,8 @@ public final class ProxyUsers {
   private final String zone;
   private final Supplier<RedisVersion> version;
   private BiConsumer<String, String> changePublisher = (name, rules) -> {};
+  private Supplier<CompletableFuture<Void>> delivery =
+      () -> CompletableFuture.completedFuture(null);
 
   /** Initially, only cluster members and the {@code default} user can log in. */
   ProxyUsers(ProxyConfig config, ClientRegistry clients, ProxyCore core) {
@@ -66,6 +69,16 @@ public final class ProxyUsers {
   /** Sets the callback that publishes local user changes to other processes. */
   public void setChangePublisher(BiConsumer<String, String> others) {
     changePublisher = others;
+  }
+
+  /** Sets the action that {@link #deliverChanges} runs. */
+  public void setDelivery(Supplier<CompletableFuture<Void>> action) {
+    delivery = action;
+  }
+
+  /** See {@link io.vedette.control.wire.SettingsReplication#deliver}. */
+  CompletableFuture<Void> deliverChanges() {
+    return delivery.get();
   }
 
   /** Applies ACL user changes from other processes; returns whether anything changed. */

@@ -9,6 +9,7 @@ import io.vedette.control.wire.SettingsReplication;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.client.shared.PeerProxies;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.config.ProxySettings;
 import io.vedette.node.proxy.local.LocalCommands;
@@ -169,9 +170,19 @@ class ProxyLoop implements ProxyCore.Shell {
                     LoggerFactory.getLogger("Proxy")::warn));
     settings.setSentinelClient(
         new SentinelClient(database.queries(), processInfo.config().sentinels())::ask);
-    SettingsReplication settingsReplication = database.users();
-    loop.execute(() -> users.setChangePublisher(settingsReplication::publish));
-    settingsReplication.subscribe(loop, this::applyUsers);
+    settings.setDelivery(() -> deliver(database.settings()));
+    loop.execute(
+        () -> {
+          users.setChangePublisher(database.users()::publish);
+          users.setDelivery(() -> deliver(database.users()));
+        });
+    database.users().subscribe(loop, this::applyUsers);
+  }
+
+  /** Also names the other proxies, which serve clients even while the sentinels are down. */
+  private CompletableFuture<Void> deliver(SettingsReplication replication) {
+    return replication.deliver(
+        registry.peers().all(core.nowMs()).stream().map(PeerProxies.Peer::control).toList());
   }
 
   private void applyUsers(Map<String, String> rules) {

@@ -63,6 +63,13 @@ class ProxyBroadcastTest {
   }
 
   @Test
+  void aSilentProxyDoesNotFailAChangeOfClientLimits() {
+    peers.setTransport((_, _) -> CompletableFuture.failedFuture(new IllegalStateException()));
+    assertThat(call("CONFIG SET maxclients 5")).isEqualTo("+OK");
+    assertThat(proxy.told).containsValue("5");
+  }
+
+  @Test
   void aWritePauseHoldsExecUntilUnpause() {
     worker.send("MULTI", "SET a b");
     assertThat(call("CLIENT PAUSE 9000 WRITE")).isEqualTo("+OK");

@@ -3,10 +3,15 @@ package io.vedette.node.proxy.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the ACL permissions of proxy clients. */
 class ProxyUsersTest {
@@ -103,6 +108,56 @@ class ProxyUsersTest {
     client.send("PING", "AUTH new", "ACL USERS");
     assertThat(client.replies())
         .isEqualTo("-NOAUTH Authentication required.|+OK|*2|$4|anna|$7|default");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ACL SETUSER anna, +OK", "ACL DELUSER anna, :0", "CONFIG SET requirepass x, +OK"})
+  void theReplyToAChangeWaitsForTheOtherProcesses(String change, String reply) {
+    CompletableFuture<Void> delivered = new CompletableFuture<>();
+    proxy.users().setDelivery(() -> delivered);
+    FakeClient inTransaction = proxy.client();
+
+    assertThat(inTransaction.send("MULTI", change, "EXEC").replies()).isEqualTo("+OK|+QUEUED");
+    assertThat(operator.send(change, "PING").replies()).isEmpty();
+    delivered.complete(null);
+    proxy.iterate();
+
+    assertThat(operator.replies()).isEqualTo(reply + "|+PONG");
+    assertThat(inTransaction.replies()).isEqualTo("*1|" + reply);
+  }
+
+  @Test
+  void theChangesOfAPipelineWaitTogether() {
+    List<CompletableFuture<Void>> deliveries = new ArrayList<>();
+    proxy
+        .users()
+        .setDelivery(
+            () -> {
+              deliveries.add(new CompletableFuture<>());
+              return deliveries.getLast();
+            });
+
+    operator.send("ACL SETUSER a", "ACL SETUSER b nonsense", "ACL DELUSER a");
+    assertThat(deliveries).hasSize(2);
+    deliveries.reversed().forEach(delivery -> delivery.complete(null));
+
+    assertThat(operator.replies()).matches("\\+OK\\|-ERR .*\\|:1");
+  }
+
+  @Test
+  void deletingAUserClosesItsClientsAndTheRequesterAfterItsReply() {
+    operator.send("ACL SETUSER anna on nopass +@all", "AUTH anna x").replies();
+    FakeClient monitor = proxy.client().send("AUTH anna x", "MONITOR");
+    CompletableFuture<Void> delivered = new CompletableFuture<>();
+    proxy.users().setDelivery(() -> delivered);
+
+    operator.send("ACL DELUSER anna", "PING");
+    assertThat(monitor.closed).isTrue();
+    assertThat(operator.closed).isFalse();
+    delivered.complete(null);
+
+    assertThat(operator.replies()).isEqualTo(":1");
+    assertThat(operator.closed).isTrue();
   }
 
   @Test
