@@ -71,7 +71,7 @@ class PubSubIT {
   }
 
   @Test
-  void proxySubscribersGetMessagesFromAllShardsAndAfterAFailover(TestDeployment cluster)
+  void proxySubscribersGetMessagesFromAllShardsAndAreClosedInAFailover(TestDeployment cluster)
       throws Exception {
     try (RespClient subscriber = cluster.connect();
         RespClient publisher = cluster.connect()) {
@@ -95,12 +95,15 @@ class PubSubIT {
       assertDeliveredRightAfterSubscribe(cluster, publisher);
 
       cluster.kill(cluster.nodeOfMaster(0));
+      assertThat(subscriber.input().read()).as("it may have missed messages").isNegative();
+    }
+    try (RespClient publisher = cluster.connect()) {
       for (int shard = 0; shard < cluster.state().shards(); shard++) {
         try (RespClient direct = newMaster(cluster, shard)) {
-          publishUntilReceived(direct, "b", "again " + shard, subscriber);
+          publishUntilReceived(direct, "again " + shard, cluster);
         }
       }
-      publishUntilReceived(publisher, "a", "last", subscriber);
+      publishUntilReceived(publisher, "last", cluster);
     }
   }
 
@@ -119,20 +122,21 @@ class PubSubIT {
     }
   }
 
-  /** Publishes until the subscriber receives it, because lost messages are not redelivered. */
+  /** Subscribes and publishes until the proxy has reached the new master and delivers a message. */
   private static void publishUntilReceived(
-      RespClient publisher, String channel, String message, RespClient subscriber)
-      throws IOException {
-    subscriber.setReadTimeoutMs(SILENCE_MS);
+      RespClient publisher, String message, TestDeployment cluster) {
     await()
         .atMost(WAIT_TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(
             () -> {
-              publisher.require("PUBLISH", channel, message);
-              return words(subscriber.read()).equals(List.of("message", channel, message));
+              try (RespClient subscriber = cluster.connect()) {
+                subscriber.call("SUBSCRIBE", "b");
+                subscriber.setReadTimeoutMs(SILENCE_MS);
+                publisher.require("PUBLISH", "b", message);
+                return words(subscriber.read()).equals(List.of("message", "b", message));
+              }
             });
-    subscriber.setReadTimeoutMs(TIMEOUT_MS);
   }
 
   /** Returns a connection to the shard's master, once it accepts PUBLISH. */

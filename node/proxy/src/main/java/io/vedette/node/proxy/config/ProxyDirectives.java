@@ -81,7 +81,7 @@ public final class ProxyDirectives {
 
   /** Whether subscribers are disconnected when they may have missed messages. */
   public static final Directive<Boolean> CLOSE_SUBSCRIBERS =
-      Directive.yesNo("proxy-close-subscribers-on-loss", false).immutable();
+      Directive.yesNo("proxy-close-subscribers-on-loss", true).immutable();
 
   /** The longest pause to batch the requests of many clients; see {@link RequestCoalescing}. */
   public static final Directive<Integer> COALESCE_US =
