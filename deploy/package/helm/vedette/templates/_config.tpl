@@ -66,6 +66,8 @@ confirm-writes in-sync
 {{- end }}
 {{- else }}
 save ""
+appendonly no
+confirm-writes no
 {{- end }}
 {{- include "vedette.directives" .Values.nodes.config }}
 {{ end }}

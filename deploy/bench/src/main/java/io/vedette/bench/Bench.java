@@ -11,6 +11,7 @@ import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterOptions;
 import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.local.DurabilityPreset;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.process.ProcessId;
@@ -96,7 +97,8 @@ public final class Bench extends Benchmark {
   private List<BenchReport.Row> compareProxy(Path dir) {
     LocalCluster cluster = new LocalCluster(dir, launcher());
     ClusterOptions smallest =
-        new ClusterOptions(1, 1, 0, 1, ClusterOptions.defaults().port() + 10_000, false, List.of());
+        new ClusterOptions(
+            1, 1, 0, 1, ClusterOptions.defaults().port() + 10_000, false, DurabilityPreset.OFF);
     progress("starting a proxy and one shard");
     ClusterStateFile state = cluster.up(smallest, Timeout.whileProgressing(), Benchmark::progress);
     try {

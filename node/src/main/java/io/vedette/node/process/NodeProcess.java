@@ -360,6 +360,7 @@ public final class NodeProcess {
                       stored,
                       directory,
                       topology -> {
+                        SafeDefaults.apply(host.config(), topology.sentinels());
                         controlTransport.setDatabaseId(topology.databaseId());
                         host.web().onTopology(topology);
                         fsyncPolicy.onFeatureLevel(topology.featureLevel());

@@ -50,6 +50,7 @@ public record SentinelGroup(
   private static final String FEATURE_LEVEL = "feature-level";
   private static final String LAYOUT_PENDING = "layout-pending";
   private static final String REBALANCING_HELD = "rebalancing-held";
+  private static final String SAFE_DEFAULTS = "safe-defaults";
   private static final String UPGRADE_HELD = "upgrade-held";
   private static final String UPGRADE_HOLDS = "upgrade-holds";
 
@@ -110,6 +111,22 @@ public record SentinelGroup(
 
   public SentinelGroup withFeatureLevel(FeatureLevel level) {
     return withSetting(FEATURE_LEVEL, level.number());
+  }
+
+  /**
+   * Returns the group of a database that is created at this level. Below level 6 it gets no safe
+   * defaults, because a node of release 0.10 would ignore them and stop writing its AOF.
+   */
+  public SentinelGroup createdAt(FeatureLevel level) {
+    SentinelGroup created = withFeatureLevel(level);
+    return level.isAtLeast(FeatureLevel.RELEASE_0_11)
+        ? created.withSetting(SAFE_DEFAULTS, 1)
+        : created;
+  }
+
+  /** Returns whether the nodes keep an AOF and confirm writes unless directives say otherwise. */
+  public boolean hasSafeDefaults() {
+    return settings.containsKey(SAFE_DEFAULTS);
   }
 
   /** Raises an obsolete feature level, also during a hold. */

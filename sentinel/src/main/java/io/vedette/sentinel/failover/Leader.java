@@ -555,7 +555,7 @@ public final class Leader {
         .withDatabaseId(config.incarnation() | 1)
         .withSentinels(
             AgreedSetting.ofNewDatabase(reconciler.groupChanges().current(nowMs))
-                .withFeatureLevel(monitor.releases().initialLevel()));
+                .createdAt(monitor.releases().initialLevel()));
   }
 
   private Optional<Topology> propose(

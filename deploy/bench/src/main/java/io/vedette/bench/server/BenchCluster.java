@@ -7,6 +7,7 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterOptions;
 import io.vedette.cluster.local.ClusterStateFile;
+import io.vedette.cluster.local.DurabilityPreset;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
@@ -29,7 +30,8 @@ record BenchCluster(Address at, List<ProcessId> processes, Runnable stop) implem
     LocalCluster cluster = new LocalCluster(dir, launcher);
     List<ClusterOptions.Setting> settings = List.of(ClusterOptions.Setting.parse("save="));
     ClusterOptions options =
-        new ClusterOptions(REPLICAS + 1, 1, REPLICAS, 3, FIRST_PORT, false, settings);
+        new ClusterOptions(REPLICAS + 1, 1, REPLICAS, 3, FIRST_PORT, false, settings)
+            .withDefaults(DurabilityPreset.OFF);
     ClusterStateFile state = cluster.up(options, Timeout.whileProgressing(), progress);
     return new BenchCluster(
         state.proxy(),

@@ -18,6 +18,10 @@ public enum DurabilityPreset {
       "Replicate asynchronously and keep no append-only file. This is faster, but a"
           + " failure can lose acknowledged writes.";
 
+  /** The values of a standalone server, which override the defaults of a new database. */
+  public static final List<Setting> OFF =
+      SAFE.settings().stream().map(it -> new Setting(it.directive(), "no")).toList();
+
   private final List<Setting> settings;
 
   DurabilityPreset(String confirmWrites, String appendOnly) {

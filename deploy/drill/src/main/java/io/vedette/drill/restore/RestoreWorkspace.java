@@ -7,6 +7,7 @@ import io.vedette.cluster.Directories;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterOptions;
 import io.vedette.cluster.local.ClusterOptions.Setting;
+import io.vedette.cluster.local.DurabilityPreset;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.ExternalProgram;
 import io.vedette.cluster.process.FreePorts;
@@ -71,7 +72,8 @@ final class RestoreWorkspace implements AutoCloseable {
             new Setting("databases", databases),
             new Setting("requirepass", UUID.randomUUID().toString()));
     cluster.up(
-        new ClusterOptions(1, shards, 0, 1, FreePorts.search().block(1), false, settings),
+        new ClusterOptions(1, shards, 0, 1, FreePorts.search().block(1), false, settings)
+            .withDefaults(DurabilityPreset.OFF),
         Timeout.whileProgressing(),
         _ -> {});
   }

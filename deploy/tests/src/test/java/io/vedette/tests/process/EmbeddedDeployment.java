@@ -4,7 +4,6 @@ import io.vedette.cluster.local.ClusterOptions.Setting;
 import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.DurabilityPreset;
-import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.local.PreviousCluster;
 import io.vedette.cluster.process.ProcessId;
 import io.vedette.embedded.VedetteCluster;
@@ -26,10 +25,10 @@ final class EmbeddedDeployment {
   private final VedetteCluster cluster;
   private final ClusterStateFile initial;
 
-  /** Starts with the directives' own defaults, as a {@link LocalCluster} does. */
+  /** Starts without an AOF or write confirmation, as a {@link TestDeployment} does. */
   EmbeddedDeployment(VedetteClusterOptions options, String... settings) {
     Map<String, String> all = new LinkedHashMap<>();
-    DurabilityPreset.SAFE.settings().forEach(it -> all.put(it.directive(), "no"));
+    DurabilityPreset.OFF.forEach(it -> all.put(it.directive(), it.value()));
     Stream.of(settings).map(Setting::parse).forEach(it -> all.put(it.directive(), it.value()));
     VedetteClusterOptions complete = options;
     for (Map.Entry<String, String> setting : all.entrySet()) {

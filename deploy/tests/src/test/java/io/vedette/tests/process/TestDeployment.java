@@ -13,6 +13,7 @@ import io.vedette.cluster.local.ClusterOptions;
 import io.vedette.cluster.local.ClusterOptions.Setting;
 import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.local.DurabilityPreset;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.ClusterProcesses;
 import io.vedette.cluster.process.Launcher;
@@ -116,14 +117,15 @@ public final class TestDeployment implements AutoCloseable {
     Path dir = TestDirectory.of(name);
     ClusterOptions options =
         new ClusterOptions(
-            nodes,
-            shards,
-            nodes - 1,
-            sentinels,
-            port,
-            true,
-            Stream.of(settings).map(Setting::parse).toList(),
-            zones);
+                nodes,
+                shards,
+                nodes - 1,
+                sentinels,
+                port,
+                true,
+                Stream.of(settings).map(Setting::parse).toList(),
+                zones)
+            .withDefaults(DurabilityPreset.OFF);
     LocalCluster cluster = new LocalCluster(dir, launcher);
     return new TestDeployment(
         cluster, cluster.up(options, Timeout.whileProgressing(), System.out::println));

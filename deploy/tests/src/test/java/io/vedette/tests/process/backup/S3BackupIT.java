@@ -14,6 +14,7 @@ import io.vedette.client.RespClient;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.local.ClusterOptions;
 import io.vedette.cluster.local.ClusterStateFile.Running;
+import io.vedette.cluster.local.DurabilityPreset;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.tests.process.Servers;
@@ -121,7 +122,7 @@ class S3BackupIT extends BackupStorageContract {
     Path dir = TestDirectory.of("scheduled-backups");
     new LocalCluster(dir, Launcher.ofCheckout().behind(env.toArray(String[]::new)))
         .up(
-            new ClusterOptions(1, 2, 0, 3, port, true, List.of()),
+            new ClusterOptions(1, 2, 0, 3, port, true, DurabilityPreset.OFF),
             Timeout.whileProgressing(),
             System.out::println);
     return TestDeployment.of(dir);

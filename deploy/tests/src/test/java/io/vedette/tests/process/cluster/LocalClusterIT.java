@@ -45,7 +45,8 @@ import org.junit.jupiter.api.Test;
 /** Tests a new user's first steps: up, a client through the proxy, status, down. */
 class LocalClusterIT {
   /** Directives that say which cluster a node belongs to. */
-  private static final Set<String> SHARED = Set.of("sentinels", "database", "control-secret-file");
+  private static final Set<String> SHARED =
+      Set.of("sentinels", "database", "control-secret-file", "appendonly", "confirm-writes");
 
   /** Without this option, status fails if any process is late with a heartbeat. */
   private static final String WAIT = "--wait=100";

@@ -32,6 +32,9 @@ class MisplacedFilesIT {
     try {
       ClusterStateFile state = cluster.up(options, Timeout.whileProgressing(), _ -> {});
       try (RespClient client = RespClient.connect(state.proxy(), 10_000)) {
+        assertThat(client.require("CONFIG", "GET", "confirm-writes").items().getLast().text())
+            .as("the default of a new database")
+            .isEqualTo("in-sync");
         client.require("SET", "a", "in shard-1");
       }
       cluster.down(_ -> {});
