@@ -20,6 +20,7 @@ import io.vedette.protocol.topology.Topology;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
+import io.vedette.sentinel.monitor.LivenessEnd;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,7 +103,7 @@ final class ElectionWarmUp {
     CopyLocation master = shard().masterCopy();
     nodes.remove(master.control());
     for (SentinelCore core : sentinels.values()) {
-      perform(core, core.onLivenessConnectionClosed(master.endpoint(), nowMs));
+      perform(core, core.onLivenessConnectionClosed(master.endpoint(), LivenessEnd.FIN, nowMs));
       perform(core, core.onLivenessConnectionRefused(master.endpoint(), nowMs));
     }
     boolean isReplaced = runUntil(() -> !shard().master().equals(master.node()));

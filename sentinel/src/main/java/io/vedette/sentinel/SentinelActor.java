@@ -22,6 +22,7 @@ import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.journal.JournalDiskEvent;
+import io.vedette.sentinel.monitor.LivenessEnd;
 import io.vedette.sentinel.view.ClusterDiagnosis;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.sentinel.view.ViewSnapshot;
@@ -62,7 +63,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
 
   record LivenessConnectionOpened(Endpoint endpoint) implements Input {}
 
-  record LivenessConnectionClosed(Endpoint endpoint) implements Input {}
+  record LivenessConnectionClosed(Endpoint endpoint, LivenessEnd end) implements Input {}
 
   record LivenessConnectionRefused(Endpoint endpoint) implements Input {}
 
@@ -231,8 +232,8 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
       }
       case LivenessConnectionOpened(Endpoint copy) ->
           perform(core.onLivenessConnectionOpened(copy, nowMs));
-      case LivenessConnectionClosed(Endpoint copy) ->
-          perform(core.onLivenessConnectionClosed(copy, nowMs));
+      case LivenessConnectionClosed(Endpoint copy, LivenessEnd end) ->
+          perform(core.onLivenessConnectionClosed(copy, end, nowMs));
       case LivenessConnectionRefused(Endpoint copy) ->
           perform(core.onLivenessConnectionRefused(copy, nowMs));
       case DiskChanged(JournalDiskEvent(String reason)) ->

@@ -30,6 +30,7 @@ import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.history.ChangeHistory;
 import io.vedette.sentinel.history.HistoryEntry;
+import io.vedette.sentinel.monitor.LivenessEnd;
 import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.transport.Transport;
 import java.io.ByteArrayOutputStream;
@@ -271,8 +272,8 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   }
 
   @Override
-  public void onClosed(Endpoint endpoint) {
-    sentinel.tell(new SentinelActor.LivenessConnectionClosed(endpoint));
+  public void onClosed(Endpoint endpoint, LivenessEnd end) {
+    sentinel.tell(new SentinelActor.LivenessConnectionClosed(endpoint, end));
   }
 
   @Override

@@ -57,6 +57,7 @@ import io.vedette.sentinel.history.PendingChanges;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.JournalLatency;
 import io.vedette.sentinel.monitor.LeaseGrants;
+import io.vedette.sentinel.monitor.LivenessEnd;
 import io.vedette.sentinel.monitor.MemberNames;
 import io.vedette.sentinel.monitor.TickScheduler;
 import io.vedette.sentinel.monitor.Tilt;
@@ -283,16 +284,18 @@ public final class SentinelCore {
   }
 
   /** Handles the loss of a liveness connection. The actor is already reconnecting. */
-  public List<Effect> onLivenessConnectionClosed(Endpoint endpoint, long nowMs) {
+  public List<Effect> onLivenessConnectionClosed(Endpoint endpoint, LivenessEnd end, long nowMs) {
     updateTilt(nowMs);
-    monitor.onLivenessConnectionClosed(endpoint, nowMs, out);
+    monitor.onLivenessConnectionClosed(endpoint, end, nowMs, out);
     return actOnNextTick(nowMs);
   }
 
-  /** Handles a refused connection: nothing listens on the port, so the process is dead. */
+  /** Handles a refused connection: nothing listens on the port, or a firewall rejects it. */
   public List<Effect> onLivenessConnectionRefused(Endpoint endpoint, long nowMs) {
     updateTilt(nowMs);
-    return monitor.onLivenessConnectionRefused(endpoint) ? actOnNextTick(nowMs) : effects(nowMs);
+    return monitor.onLivenessConnectionRefused(endpoint, nowMs)
+        ? actOnNextTick(nowMs)
+        : effects(nowMs);
   }
 
   /** Runs periodic work such as health checks. The first call sends the first messages. */

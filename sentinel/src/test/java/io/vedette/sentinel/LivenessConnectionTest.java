@@ -7,6 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoopGroup;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.sentinel.monitor.LivenessEnd;
 import io.vedette.sentinel.socket.ReconnectingConnection;
 import io.vedette.transport.CpuList;
 import io.vedette.transport.Transport;
@@ -26,6 +27,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LivenessConnectionTest {
   private static final byte[] GREETING = "HELLO THERE\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -38,11 +41,15 @@ class LivenessConnectionTest {
 
   @BeforeEach
   void listen() throws IOException {
+    listen(loops, Transport.NIO);
+  }
+
+  private void listen(EventLoopGroup group, Transport transport) throws IOException {
     server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
     livenessConnection =
         new LivenessConnection(
-            loops.next().next(),
-            Transport.NIO,
+            group.next(),
+            transport,
             new Endpoint("127.0.0.1", server.getLocalPort()),
             GREETING,
             new LivenessConnection.Listener() {
@@ -52,8 +59,8 @@ class LivenessConnectionTest {
               }
 
               @Override
-              public void onClosed(Endpoint endpoint) {
-                notice("closed");
+              public void onClosed(Endpoint endpoint, LivenessEnd end) {
+                notice(end == LivenessEnd.FIN ? "fin" : "closed");
               }
 
               @Override
@@ -91,7 +98,7 @@ class LivenessConnectionTest {
   }
 
   @Test
-  void reportsADeadProcessAsClosedAndReconnectsWithBackoff() throws Exception {
+  void reportsAResetAsClosedAndReconnectsWithBackoff() throws Exception {
     long startNs = System.nanoTime();
     livenessConnection.connect();
     try (Socket peer = server.accept()) {
@@ -104,6 +111,39 @@ class LivenessConnectionTest {
       assertThat(next()).isEqualTo("refused");
     }
     assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs)).isGreaterThan(800);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "+OK, false, fin",
+    "-NOAUTH Authentication required., false, fin",
+    "+OK, true, closed",
+    "'', false, closed",
+    "-ERR max number of clients reached, false, closed",
+    "-DENIED protected mode, false, closed"
+  })
+  void reportsAFinOnlyOnAnIdleConnection(String reply, boolean resets, String expected)
+      throws Exception {
+    server.close();
+    for (Transport wanted : Stream.of(Transport.values()).filter(Transport::isAvailable).toList()) {
+      Transport.Loops started = wanted.startEventLoops(1, "test-fin", CpuList.ANY);
+      try {
+        listen(started.group(), started.transport());
+        livenessConnection.connect();
+        try (ServerSocket port = server;
+            Socket peer = port.accept()) {
+          peer.getInputStream().readNBytes(GREETING.length);
+          peer.getOutputStream().write(reply.getBytes(StandardCharsets.US_ASCII));
+          peer.setSoLinger(resets, 0);
+        }
+        assertThat(List.of(next(), next())).as("%s", wanted).containsExactly("opened", expected);
+      } finally {
+        livenessConnection.disconnect();
+        started.group().shutdownGracefully(0, 0, TimeUnit.SECONDS).await();
+        noticed.clear();
+      }
+    }
+    listen();
   }
 
   @Test

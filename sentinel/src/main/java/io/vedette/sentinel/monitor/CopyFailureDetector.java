@@ -20,8 +20,9 @@ import java.util.OptionalLong;
 
 /**
  * This sentinel's view of one shard copy. The copy is subjectively down (SDOWN) if it has been
- * silent for {@code down-after-milliseconds} or its process is dead. A process is dead if its port
- * refuses connections or, for a master, if another incarnation answers.
+ * silent for {@code down-after-milliseconds}, its port refuses connections, or its process is dead.
+ * A process is dead if a refusal follows a {@link LivenessEnd#FIN} or, for a master, if another
+ * incarnation answers. A refusal alone may come from a firewall.
  */
 public final class CopyFailureDetector {
   /** The maximum number of extra checks that help a new master get its lease quickly. */
@@ -37,6 +38,9 @@ public final class CopyFailureDetector {
   private static final int AFTER_STALL_MS = 1_000;
 
   private static final int LEASE_GRACE_MS = 1_500;
+
+  /** The kernel closes the port of an exiting process within this time after its connections. */
+  static final int MAX_REFUSAL_AFTER_FIN_MS = 200;
 
   private final String shard;
   private CopyLocation copy;
@@ -68,7 +72,12 @@ public final class CopyFailureDetector {
   private boolean refused;
   private long damagedUntilMs = Long.MIN_VALUE;
   private long refusedAtSeq;
-  private boolean isRefusalOutdated;
+
+  /** Until when a refusal proves that the process has exited. */
+  private long exitProofUntilMs = Long.MIN_VALUE;
+
+  private boolean hasReconnectedSinceFin;
+  private boolean hasExited;
 
   /** Whether the pending attempt to connect may have begun before the known process listened. */
   private boolean isAttemptOutdated;
@@ -129,6 +138,7 @@ public final class CopyFailureDetector {
     copy = changed;
     seenAlive = false;
     refused = false;
+    forgetExit();
   }
 
   /**
@@ -201,8 +211,10 @@ public final class CopyFailureDetector {
     }
     masterSinceEpoch = appointed.epoch();
     // A sentinel that was cut off has seen only the end of an earlier process.
-    isRefusalOutdated = report.isEmpty() || isRestartedMaster(appointed);
-    isAttemptOutdated |= isRefusalOutdated;
+    if (report.isEmpty() || isRestartedMaster(appointed)) {
+      isAttemptOutdated = true;
+      forgetExit();
+    }
     appointedAtSeq = seq;
     leasedOrAppointedMs = nowMs;
     return true;
@@ -245,6 +257,7 @@ public final class CopyFailureDetector {
         return false;
       }
       refused = false;
+      forgetExit();
     }
     if (report.isEmpty() || report.get().role() != newReport.role()) {
       roleSinceMs = nowMs;
@@ -356,26 +369,40 @@ public final class CopyFailureDetector {
     seenAlive = true;
     refused = false;
     isAttemptOutdated = false;
+    // The port of an exiting process can still accept one connection.
+    if (hasExited || hasReconnectedSinceFin) {
+      forgetExit();
+    }
+    hasReconnectedSinceFin = true;
   }
 
-  void onClosed() {
+  void onClosed(LivenessEnd end, long nowMs) {
     isAttemptOutdated = false;
+    if (end == LivenessEnd.FIN) {
+      exitProofUntilMs = nowMs + MAX_REFUSAL_AFTER_FIN_MS;
+      hasReconnectedSinceFin = false;
+    }
+  }
+
+  private void forgetExit() {
+    hasExited = false;
+    exitProofUntilMs = Long.MIN_VALUE;
   }
 
   /**
    * Records a refused connection, and returns whether the state changed. Refusals are ignored until
    * the copy has been seen alive, because it may still be starting.
    */
-  boolean onRefused() {
+  boolean onRefused(long nowMs) {
     if (isAttemptOutdated) {
       isAttemptOutdated = false;
       return false;
     }
-    isRefusalOutdated = false;
     if (!seenAlive || refused) {
       return false;
     }
     refused = true;
+    hasExited = nowMs <= exitProofUntilMs;
     refusedAtSeq = seq;
     return true;
   }
@@ -428,8 +455,7 @@ public final class CopyFailureDetector {
 
   /** Whether the process that was appointed as master is known to be dead. */
   public boolean isDeadMaster(Shard appointed) {
-    return refused && !isRefusalOutdated
-        || isRestartedMaster(appointed) && report.orElseThrow().seq() > appointedAtSeq;
+    return hasExited || isRestartedMaster(appointed) && report.orElseThrow().seq() > appointedAtSeq;
   }
 
   /** Whether the master's node replies with a different incarnation than the appointed one. */
@@ -497,6 +523,9 @@ public final class CopyFailureDetector {
     if (isDeadMaster(appointed)) {
       String end = refused || stoppedServingMs(appointed).isPresent() ? "exited" : "restarted";
       return node + (wasSilentFirst ? " did not respond, and then " : "'s process ") + end;
+    }
+    if (refused) {
+      return node + (wasSilentFirst ? " did not respond, and then" : "") + " refused connections";
     }
     return node
         + " did not respond"

@@ -356,18 +356,19 @@ public final class HealthMonitor {
   }
 
   /** Records a refused connection, and returns whether that changes the state of any copy. */
-  public boolean onLivenessConnectionRefused(Endpoint endpoint) {
+  public boolean onLivenessConnectionRefused(Endpoint endpoint, long nowMs) {
     boolean hasNewInformation = false;
     for (CopyFailureDetector copy : at(endpoint)) {
-      hasNewInformation |= copy.onRefused();
+      hasNewInformation |= copy.onRefused(nowMs);
     }
     return hasNewInformation;
   }
 
   /** Sends an immediate health check to find out whether the copy's process is still alive. */
-  public void onLivenessConnectionClosed(Endpoint endpoint, long nowMs, Outbox out) {
+  public void onLivenessConnectionClosed(
+      Endpoint endpoint, LivenessEnd end, long nowMs, Outbox out) {
     for (CopyFailureDetector copy : at(endpoint)) {
-      copy.onClosed();
+      copy.onClosed(end, nowMs);
       ledger
           .committed()
           .shard(copy.shard())

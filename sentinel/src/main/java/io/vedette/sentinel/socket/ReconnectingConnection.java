@@ -10,6 +10,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.NetUtil;
 import io.vedette.protocol.resp.ProtocolException;
 import io.vedette.protocol.topology.Endpoint;
@@ -32,6 +33,9 @@ public final class ReconnectingConnection {
      * @param localHost the local address
      */
     void onConnected(String localHost);
+
+    /** Precedes {@link #closed} after a reset, an error or a TLS {@code close_notify}. */
+    default void onClosing() {}
 
     void closed();
 
@@ -241,7 +245,7 @@ public final class ReconnectingConnection {
         && tookNanos < TimeUnit.MILLISECONDS.toNanos(CONNECT_TIMEOUT_MS);
   }
 
-  private static final class Reading extends SimpleChannelInboundHandler<ByteBuf> {
+  private final class Reading extends SimpleChannelInboundHandler<ByteBuf> {
     private final Reader reader;
 
     Reading(Reader reader) {
@@ -256,7 +260,16 @@ public final class ReconnectingConnection {
     }
 
     @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+      // After this event, the TLS handler does not report a reset.
+      if (event == SslCloseCompletionEvent.SUCCESS) {
+        listener.onClosing();
+      }
+    }
+
+    @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      listener.onClosing();
       context.close();
     }
   }

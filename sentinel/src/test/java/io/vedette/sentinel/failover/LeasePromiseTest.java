@@ -26,6 +26,7 @@ import io.vedette.sentinel.election.Election;
 import io.vedette.sentinel.history.PendingChanges;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.LeaseGrants;
+import io.vedette.sentinel.monitor.LivenessEnd;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -99,16 +100,22 @@ class LeasePromiseTest {
     Endpoint port = SOURCE.masterCopy().endpoint();
     commit(SOURCE);
     monitor.onLivenessConnectionOpened(port);
-    monitor.onLivenessConnectionRefused(port);
+    monitor.onLivenessConnectionClosed(port, LivenessEnd.FIN, 0, out);
+    monitor.onLivenessConnectionRefused(port, 0);
     assertThat(monitor.isMasterDead(SOURCE)).isTrue();
 
     Shard restarted = SOURCE.withMaster("a", 2, 2);
     commit(restarted);
     assertThat(monitor.isMasterDead(restarted)).isFalse();
-    monitor.onLivenessConnectionRefused(port);
+    monitor.onLivenessConnectionRefused(port, 0);
     assertThat(monitor.isMasterDead(restarted)).as("an attempt that was in flight").isFalse();
 
-    monitor.onLivenessConnectionRefused(port);
+    monitor.onLivenessConnectionRefused(port, 0);
+    assertThat(monitor.isMasterDead(restarted)).as("the FIN of the earlier process").isFalse();
+
+    monitor.onLivenessConnectionOpened(port);
+    monitor.onLivenessConnectionClosed(port, LivenessEnd.FIN, 0, out);
+    monitor.onLivenessConnectionRefused(port, 0);
     assertThat(monitor.isMasterDead(restarted)).isTrue();
   }
 

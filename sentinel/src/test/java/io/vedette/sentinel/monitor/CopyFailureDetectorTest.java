@@ -16,6 +16,8 @@ import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CopyFailureDetectorTest {
   private static final int DOWN_AFTER_MS = 1_000;
@@ -63,10 +65,10 @@ class CopyFailureDetectorTest {
 
   @Test
   void aRefusedConnectionMeansDownOnlyIfThePortWasOpenBefore() {
-    copy.onRefused();
+    copy.onRefused(0);
     assertThat(looksDown(1)).isFalse();
     copy.onOpened();
-    copy.onRefused();
+    copy.onRefused(0);
     assertThat(looksDown(1)).isTrue();
     copy.onOpened();
     assertThat(looksDown(1)).isFalse();
@@ -75,10 +77,42 @@ class CopyFailureDetectorTest {
   @Test
   void aRefusalThatTheFirstReportHasOvertakenProvesNothing() {
     report(100);
-    copy.onRefused();
-    assertThat(copy.isDeadMaster(SHARD)).isFalse();
-    copy.onRefused();
-    assertThat(copy.isDeadMaster(SHARD)).isTrue();
+    copy.onRefused(0);
+    assertThat(copy.isRefused()).isFalse();
+    copy.onRefused(0);
+    assertThat(copy.isRefused()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "fin refuse, true",
+    "fin wait refuse, true",
+    "fin wait wait refuse, false",
+    "fin refuse wait wait refuse, true",
+    "fin report refuse, true",
+    "fin open reset refuse, true",
+    "fin open reset open reset refuse, false",
+    "fin refuse open reset refuse, false",
+    "fin refuse report refuse, false",
+    "reset refuse, false"
+  })
+  void onlyARefusalSoonAfterAFinProvesAnExit(String events, boolean isDead) {
+    long nowMs = 100;
+    report(nowMs);
+    copy.onOpened();
+    for (String event : events.split(" ")) {
+      switch (event) {
+        case "fin" -> copy.onClosed(LivenessEnd.FIN, nowMs);
+        case "reset" -> copy.onClosed(LivenessEnd.OTHER, nowMs);
+        case "open" -> copy.onOpened();
+        case "refuse" -> copy.onRefused(nowMs);
+        case "report" -> report(nowMs);
+        default -> nowMs += CopyFailureDetector.MAX_REFUSAL_AFTER_FIN_MS;
+      }
+    }
+    assertThat(looksDown(nowMs)).isTrue();
+    assertThat(copy.isDeadMaster(SHARD)).isEqualTo(isDead);
+    assertThat(copy.describeFailure(SHARD)).endsWith(isDead ? "exited" : "refused connections");
   }
 
   @Test
@@ -86,7 +120,7 @@ class CopyFailureDetectorTest {
     report(100);
     copy.onOpened();
     copy.nextSeq(200);
-    copy.onRefused();
+    copy.onRefused(0);
     assertThat(copy.onReport(answer(copy.nextSeq(210) - 1), 220, 220)).isFalse();
     assertThat(looksDown(220)).isTrue();
   }

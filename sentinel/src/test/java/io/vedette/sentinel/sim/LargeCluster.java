@@ -42,6 +42,7 @@ import io.vedette.sentinel.SentinelCore;
 import io.vedette.sentinel.config.SentinelConfig;
 import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.effect.Effect;
+import io.vedette.sentinel.monitor.LivenessEnd;
 import io.vedette.sentinel.monitor.TickScheduler;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -250,7 +251,7 @@ final class LargeCluster {
     /** Simulates a process exit: its liveness connections are closed and then refused. */
     private void refused(String host) {
       for (Endpoint copy : List.copyOf(livenessConnections.getOrDefault(host, Set.of()))) {
-        perform(core.onLivenessConnectionClosed(copy, world.nowMs()));
+        perform(core.onLivenessConnectionClosed(copy, LivenessEnd.FIN, world.nowMs()));
         perform(core.onLivenessConnectionRefused(copy, world.nowMs()));
       }
     }

@@ -14,6 +14,7 @@ import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.effect.SentinelEvent;
 import io.vedette.sentinel.history.ChangeHistory;
 import io.vedette.sentinel.history.HistoryEntry;
+import io.vedette.sentinel.monitor.LivenessEnd;
 import io.vedette.sentinel.monitor.TickScheduler;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -239,7 +240,7 @@ final class SimSentinel extends Process {
         later(
             1,
             () -> {
-              perform(core.onLivenessConnectionClosed(endpoint, clockMs()));
+              perform(core.onLivenessConnectionClosed(endpoint, LivenessEnd.FIN, clockMs()));
               connect(endpoint);
             });
       }

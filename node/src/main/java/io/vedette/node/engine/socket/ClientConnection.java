@@ -2,6 +2,8 @@ package io.vedette.node.engine.socket;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.ChannelOption;
+import io.vedette.control.lease.LivenessClientName;
 import io.vedette.node.engine.client.ClientInputQueue;
 import io.vedette.node.engine.runtime.CertificateLogin;
 import io.vedette.node.engine.runtime.ShardInbox;
@@ -26,6 +28,7 @@ import io.vedette.transport.SocketNames;
 import io.vedette.transport.UnflushedOutput;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import org.slf4j.Logger;
@@ -73,6 +76,11 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   /** Lifts the limits on input, which can arrive before the shard has handled the login. */
   private boolean isCertified;
 
+  private boolean hasReceivedInput;
+
+  /** Whether a sentinel uses this connection to detect a crash. */
+  private boolean isLivenessConnection;
+
   ClientConnection(PortContext port, ShardInbox shard) {
     super(LOG, port.settings().ledger, MemoryKind.INPUT);
     this.port = port;
@@ -105,6 +113,10 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
   protected void onInput(ByteBuf bytes) {
     boolean mayBeMore = ReceiveBuffers.isFull(bytes);
     try {
+      if (!hasReceivedInput) {
+        hasReceivedInput = true;
+        isLivenessConnection = isLivenessHandshake(bytes);
+      }
       port.settings().traffic.received(bytes.readableBytes());
       if (client.owner() != null) {
         forward(ByteBufUtil.getBytes(bytes));
@@ -133,6 +145,13 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
         updateInput();
       }
     }
+  }
+
+  /** The session's name would not do, because {@code CLIENT SETNAME} fails without a login. */
+  private static boolean isLivenessHandshake(ByteBuf bytes) {
+    int length = Math.min(bytes.readableBytes(), LivenessClientName.REQUEST_BYTES);
+    return LivenessClientName.isRequestedBy(
+        bytes.toString(bytes.writerIndex() - length, length, StandardCharsets.ISO_8859_1));
   }
 
   private void forward(byte[] bytes) {
@@ -465,8 +484,12 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
 
   @Override
   public void close() {
-    writeMessages();
-    flushAndClose();
+    if (isLivenessConnection) {
+      abort();
+    } else {
+      writeMessages();
+      flushAndClose();
+    }
   }
 
   @Override
@@ -476,6 +499,10 @@ final class ClientConnection extends ClientChannelHandler implements ClientSocke
 
   @Override
   public void abort() {
+    if (isLivenessConnection && channel.isOpen()) {
+      // Send RST, because the sentinel takes a FIN as a sign that this process has exited.
+      channel.config().setOption(ChannelOption.SO_LINGER, 0);
+    }
     channel.close();
   }
 

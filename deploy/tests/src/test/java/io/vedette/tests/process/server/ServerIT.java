@@ -2,6 +2,7 @@ package io.vedette.tests.process.server;
 
 import static io.vedette.tests.process.Servers.WAIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lettuce.core.protocol.ProtocolVersion;
 import io.vedette.client.Await;
@@ -9,6 +10,7 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProcessId;
+import io.vedette.control.lease.LivenessClientName;
 import io.vedette.testkit.Checkout;
 import io.vedette.tests.process.CommandLineClients;
 import io.vedette.tests.process.JavaClients;
@@ -17,6 +19,7 @@ import io.vedette.tests.process.Servers;
 import io.vedette.tests.process.TestDirectory;
 import io.vedette.tests.process.TestServer;
 import java.io.IOException;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +51,16 @@ class ServerIT {
   static void stop() {
     if (server != null) {
       server.close();
+    }
+  }
+
+  /** A sentinel takes a FIN on this connection as a sign of a crash. */
+  @Test
+  void closesALivenessConnectionWithAReset() throws IOException {
+    try (RespClient sentinel = Servers.connect(server.address())) {
+      sentinel.require("CLIENT", "SETNAME", LivenessClientName.of("a".repeat(40)));
+      Servers.call(server.address(), "CLIENT", "KILL", "ID", sentinel.call("CLIENT", "ID").text());
+      assertThatThrownBy(() -> sentinel.input().read()).isInstanceOf(SocketException.class);
     }
   }
 

@@ -19,6 +19,7 @@ import io.vedette.sentinel.effect.Effect;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.history.ChangeHistory;
 import io.vedette.sentinel.history.HistoryEntry;
+import io.vedette.sentinel.monitor.LivenessEnd;
 import io.vedette.sentinel.view.CoreViews;
 import io.vedette.sentinel.view.FailureModel;
 import io.vedette.tests.simulation.world.SimNetwork;
@@ -290,7 +291,10 @@ public final class SimSentinel extends SimStatefulProcess {
     perform(core.onPersisted(monotonicMs()));
   }
 
-  /** An idle connection to a copy's port. A refused reconnect proves that the copy is dead. */
+  /**
+   * An idle connection to a copy's port. It sends no handshake, so a running copy closes it with
+   * FIN, as a copy of release 0.10 does.
+   */
   private final class LivenessConnection implements SimSocket.Handler {
     private final Endpoint copy;
     private SimSocket socket;
@@ -320,9 +324,15 @@ public final class SimSentinel extends SimStatefulProcess {
     }
 
     @Override
+    public boolean isLivenessConnection() {
+      return true;
+    }
+
+    @Override
     public void onEnd(SimSocket.End end) {
       if (isOpen) {
-        perform(core.onLivenessConnectionClosed(copy, monotonicMs()));
+        LivenessEnd how = end == SimSocket.End.CLOSED ? LivenessEnd.FIN : LivenessEnd.OTHER;
+        perform(core.onLivenessConnectionClosed(copy, how, monotonicMs()));
       } else if (end == SimSocket.End.REFUSED && monotonicMs() - startedMs < MAX_REFUSAL_MS) {
         perform(core.onLivenessConnectionRefused(copy, monotonicMs()));
       }

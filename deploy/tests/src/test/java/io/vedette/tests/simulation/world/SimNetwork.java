@@ -32,6 +32,9 @@ public final class SimNetwork {
     /** The partitions that block this route. */
     private final Set<Object> partitions = new HashSet<>();
 
+    /** Whether a firewall refuses the connections that a partition blocks. */
+    private boolean isRejecting;
+
     private long extraLatencyUs;
     private double lossRate;
 
@@ -176,6 +179,19 @@ public final class SimNetwork {
     return () -> repairs.forEach(Runnable::run);
   }
 
+  /**
+   * Partitions a machine from others until {@link #heal}, with a firewall that resets their
+   * connections and refuses new ones.
+   */
+  public void reject(SimProcess process, List<? extends SimProcess> peers) {
+    partition(process, peers);
+    for (SimProcess peer : peers) {
+      route(process, peer).isRejecting = peer != process;
+      route(peer, process).isRejecting = peer != process;
+    }
+    reset(socket -> route(socket.owner(), socket.remote()).isRejecting);
+  }
+
   /** Drops the control messages that pass a test of their receiver and content. */
   public void dropMessages(BiPredicate<SimProcess, ControlMessage> selected) {
     isDropped = selected;
@@ -229,6 +245,7 @@ public final class SimNetwork {
     for (Route route : routes.values()) {
       route.extendImpairment(scheduler.nowUs());
       route.partitions.clear();
+      route.isRejecting = false;
       route.extraLatencyUs = 0;
       route.lossRate = 0;
       route.bytesPerSecond = 0;
@@ -292,6 +309,10 @@ public final class SimNetwork {
     return route.isBlocked();
   }
 
+  boolean isRejecting(Route route) {
+    return route.isRejecting;
+  }
+
   Optional<Function<SimSocket, SimSocket.Handler>> listener(Endpoint port) {
     return Optional.ofNullable(listeners.get(port));
   }
@@ -320,7 +341,7 @@ public final class SimNetwork {
     listeners.keySet().removeIf(port -> port.host().equals(process.host()));
     for (SimSocket socket : List.copyOf(open)) {
       if (socket.owner() == process) {
-        socket.abort();
+        socket.closeWithProcess();
       }
     }
   }

@@ -137,7 +137,7 @@ public class SimProcess {
     onStart();
   }
 
-  /** Kills the process. Its kernel resets the connections and keeps the page cache. */
+  /** Kills the process. Its kernel ends the connections and keeps the page cache. */
   public final void kill() {
     stop(State.KILLED);
   }

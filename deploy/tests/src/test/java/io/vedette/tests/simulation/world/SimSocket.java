@@ -37,6 +37,11 @@ public final class SimSocket {
       return false;
     }
 
+    /** Whether the connection carries no data, so that a killed peer's kernel ends it with FIN. */
+    default boolean isLivenessConnection() {
+      return false;
+    }
+
     void onEnd(End end);
   }
 
@@ -175,6 +180,15 @@ public final class SimSocket {
     }
   }
 
+  /** Ends the connection of a stopped process. A machine that has lost power sends no FIN. */
+  void closeWithProcess() {
+    if (owner.hasPower() && peer.handler != null && peer.handler.isLivenessConnection()) {
+      close();
+    } else {
+      abort();
+    }
+  }
+
   void resetBothEnds() {
     if (state == State.OPEN) {
       inFlight.clear();
@@ -219,6 +233,11 @@ public final class SimSocket {
 
   /** Hands the due segments to the peer. Consecutive data segments arrive as one read. */
   void deliver() {
+    if (state == State.CONNECTING && network.isRejecting(route)) {
+      inFlight.clear();
+      end(End.REFUSED);
+      return;
+    }
     if (network.isBlocked(route) || !owner.hasPower() || !peer.owner.hasPower()) {
       network.markStalled(this);
       return;
