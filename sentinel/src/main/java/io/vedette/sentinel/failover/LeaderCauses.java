@@ -116,7 +116,14 @@ final class LeaderCauses {
             .flatMap(CopyFailureDetector::conditionAsMaster)
             .orElse(null);
     if (master == null) {
-      return "the sentinels cannot tell whether writes were lost";
+      // After a restart of the sentinels, a lossless quorum still covers the confirmed writes.
+      return monitor
+          .copy(after.name(), after.master())
+          .flatMap(CopyFailureDetector::reportedCondition)
+          .map(CopyCondition::policy)
+          .filter(policy -> policy.countsCopies() && machine.hasLosslessQuorum())
+          .map(policy -> "no write lost under confirm-writes " + policy.word())
+          .orElse("the sentinels cannot tell whether writes were lost");
     }
     boolean isProven =
         machine.hasLosslessQuorum() && master.policy().countsCopies() && master.soloOffset() == 0;

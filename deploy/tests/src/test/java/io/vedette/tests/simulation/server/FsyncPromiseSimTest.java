@@ -55,6 +55,10 @@ class FsyncPromiseSimTest {
       assertThat(shard().dataLoss()).isEmpty();
       settle();
     }
+    assertThat(cluster.sentinels().getFirst().history())
+        .map(it -> it.change().explanation().writes())
+        .contains("no write lost under confirm-writes in-sync")
+        .noneMatch(it -> it.contains("cannot tell"));
   }
 
   @Test
