@@ -103,8 +103,9 @@ final class ElectionWarmUp {
     CopyLocation master = shard().masterCopy();
     nodes.remove(master.control());
     for (SentinelCore core : sentinels.values()) {
-      perform(core, core.onLivenessConnectionClosed(master.endpoint(), LivenessEnd.FIN, nowMs));
-      perform(core, core.onLivenessConnectionRefused(master.endpoint(), nowMs));
+      perform(
+          core, core.onLivenessConnectionClosed(master.endpoint(), LivenessEnd.FIN, nowMs, nowMs));
+      perform(core, core.onLivenessConnectionRefused(master.endpoint(), nowMs, nowMs));
     }
     boolean isReplaced = runUntil(() -> !shard().master().equals(master.node()));
     step();

@@ -63,9 +63,9 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
 
   record LivenessConnectionOpened(Endpoint endpoint) implements Input {}
 
-  record LivenessConnectionClosed(Endpoint endpoint, LivenessEnd end) implements Input {}
+  record LivenessConnectionClosed(Endpoint endpoint, LivenessEnd end, long atMs) implements Input {}
 
-  record LivenessConnectionRefused(Endpoint endpoint) implements Input {}
+  record LivenessConnectionRefused(Endpoint endpoint, long atMs) implements Input {}
 
   /** Requests a snapshot of the views, limited to one master if a name is given. */
   record GetViews(Optional<String> master, ActorRef<SentinelViews> replyTo) implements Input {}
@@ -232,10 +232,10 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
       }
       case LivenessConnectionOpened(Endpoint copy) ->
           perform(core.onLivenessConnectionOpened(copy, nowMs));
-      case LivenessConnectionClosed(Endpoint copy, LivenessEnd end) ->
-          perform(core.onLivenessConnectionClosed(copy, end, nowMs));
-      case LivenessConnectionRefused(Endpoint copy) ->
-          perform(core.onLivenessConnectionRefused(copy, nowMs));
+      case LivenessConnectionClosed(Endpoint copy, LivenessEnd end, long atMs) ->
+          perform(core.onLivenessConnectionClosed(copy, end, atMs, nowMs));
+      case LivenessConnectionRefused(Endpoint copy, long atMs) ->
+          perform(core.onLivenessConnectionRefused(copy, atMs, nowMs));
       case DiskChanged(JournalDiskEvent(String reason)) ->
           perform(core.onDiskHealthChanged(reason, nowMs));
       case GetViews query when query.master().filter(core::isDiscovering).isPresent() ->

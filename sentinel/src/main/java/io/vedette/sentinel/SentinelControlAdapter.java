@@ -19,6 +19,7 @@ import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.protocol.topology.SiteStatus;
+import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.process.BackgroundThreads;
 import io.vedette.runtime.process.CpuQuota;
 import io.vedette.sentinel.api.CopyQuery;
@@ -273,11 +274,12 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
 
   @Override
   public void onClosed(Endpoint endpoint, LivenessEnd end) {
-    sentinel.tell(new SentinelActor.LivenessConnectionClosed(endpoint, end));
+    sentinel.tell(
+        new SentinelActor.LivenessConnectionClosed(endpoint, end, MonotonicClock.nowMs()));
   }
 
   @Override
   public void onRefused(Endpoint endpoint) {
-    sentinel.tell(new SentinelActor.LivenessConnectionRefused(endpoint));
+    sentinel.tell(new SentinelActor.LivenessConnectionRefused(endpoint, MonotonicClock.nowMs()));
   }
 }

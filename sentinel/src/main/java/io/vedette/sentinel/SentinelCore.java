@@ -283,17 +283,23 @@ public final class SentinelCore {
     return actOnNextTick(nowMs);
   }
 
-  /** Handles the loss of a liveness connection. The actor is already reconnecting. */
-  public List<Effect> onLivenessConnectionClosed(Endpoint endpoint, LivenessEnd end, long nowMs) {
+  /**
+   * Handles the loss of a liveness connection. The actor is already reconnecting.
+   *
+   * @param atMs when the event loop saw it. A wait in the mailbox must not void the proof of a
+   *     crash
+   */
+  public List<Effect> onLivenessConnectionClosed(
+      Endpoint endpoint, LivenessEnd end, long atMs, long nowMs) {
     updateTilt(nowMs);
-    monitor.onLivenessConnectionClosed(endpoint, end, nowMs, out);
+    monitor.onLivenessConnectionClosed(endpoint, end, atMs, nowMs, out);
     return actOnNextTick(nowMs);
   }
 
   /** Handles a refused connection: nothing listens on the port, or a firewall rejects it. */
-  public List<Effect> onLivenessConnectionRefused(Endpoint endpoint, long nowMs) {
+  public List<Effect> onLivenessConnectionRefused(Endpoint endpoint, long atMs, long nowMs) {
     updateTilt(nowMs);
-    return monitor.onLivenessConnectionRefused(endpoint, nowMs)
+    return monitor.onLivenessConnectionRefused(endpoint, atMs)
         ? actOnNextTick(nowMs)
         : effects(nowMs);
   }

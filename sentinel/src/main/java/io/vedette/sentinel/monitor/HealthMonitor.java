@@ -356,19 +356,19 @@ public final class HealthMonitor {
   }
 
   /** Records a refused connection, and returns whether that changes the state of any copy. */
-  public boolean onLivenessConnectionRefused(Endpoint endpoint, long nowMs) {
+  public boolean onLivenessConnectionRefused(Endpoint endpoint, long atMs) {
     boolean hasNewInformation = false;
     for (CopyFailureDetector copy : at(endpoint)) {
-      hasNewInformation |= copy.onRefused(nowMs);
+      hasNewInformation |= copy.onRefused(atMs);
     }
     return hasNewInformation;
   }
 
   /** Sends an immediate health check to find out whether the copy's process is still alive. */
   public void onLivenessConnectionClosed(
-      Endpoint endpoint, LivenessEnd end, long nowMs, Outbox out) {
+      Endpoint endpoint, LivenessEnd end, long atMs, long nowMs, Outbox out) {
     for (CopyFailureDetector copy : at(endpoint)) {
-      copy.onClosed(end, nowMs);
+      copy.onClosed(end, atMs);
       ledger
           .committed()
           .shard(copy.shard())

@@ -100,7 +100,7 @@ class LeasePromiseTest {
     Endpoint port = SOURCE.masterCopy().endpoint();
     commit(SOURCE);
     monitor.onLivenessConnectionOpened(port);
-    monitor.onLivenessConnectionClosed(port, LivenessEnd.FIN, 0, out);
+    monitor.onLivenessConnectionClosed(port, LivenessEnd.FIN, 0, 0, out);
     monitor.onLivenessConnectionRefused(port, 0);
     assertThat(monitor.isMasterDead(SOURCE)).isTrue();
 
@@ -114,7 +114,7 @@ class LeasePromiseTest {
     assertThat(monitor.isMasterDead(restarted)).as("the FIN of the earlier process").isFalse();
 
     monitor.onLivenessConnectionOpened(port);
-    monitor.onLivenessConnectionClosed(port, LivenessEnd.FIN, 0, out);
+    monitor.onLivenessConnectionClosed(port, LivenessEnd.FIN, 0, 0, out);
     monitor.onLivenessConnectionRefused(port, 0);
     assertThat(monitor.isMasterDead(restarted)).isTrue();
   }

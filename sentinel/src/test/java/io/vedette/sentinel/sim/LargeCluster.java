@@ -251,8 +251,9 @@ final class LargeCluster {
     /** Simulates a process exit: its liveness connections are closed and then refused. */
     private void refused(String host) {
       for (Endpoint copy : List.copyOf(livenessConnections.getOrDefault(host, Set.of()))) {
-        perform(core.onLivenessConnectionClosed(copy, LivenessEnd.FIN, world.nowMs()));
-        perform(core.onLivenessConnectionRefused(copy, world.nowMs()));
+        perform(
+            core.onLivenessConnectionClosed(copy, LivenessEnd.FIN, world.nowMs(), world.nowMs()));
+        perform(core.onLivenessConnectionRefused(copy, world.nowMs(), world.nowMs()));
       }
     }
   }

@@ -219,7 +219,7 @@ final class SimSentinel extends Process {
       later(
           1,
           () -> {
-            perform(core.onLivenessConnectionRefused(endpoint, clockMs()));
+            perform(core.onLivenessConnectionRefused(endpoint, clockMs(), clockMs()));
             later(100, () -> connect(endpoint));
           });
     }
@@ -240,7 +240,8 @@ final class SimSentinel extends Process {
         later(
             1,
             () -> {
-              perform(core.onLivenessConnectionClosed(endpoint, LivenessEnd.FIN, clockMs()));
+              perform(
+                  core.onLivenessConnectionClosed(endpoint, LivenessEnd.FIN, clockMs(), clockMs()));
               connect(endpoint);
             });
       }

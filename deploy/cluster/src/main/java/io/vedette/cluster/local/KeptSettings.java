@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 public record KeptSettings(List<Setting> settings) {
   public static final KeptSettings NONE = new KeptSettings(List.of());
 
+  private static final String PASSWORD = "requirepass";
+
   public KeptSettings {
     settings = List.copyOf(settings);
   }
@@ -40,6 +42,16 @@ public record KeptSettings(List<Setting> settings) {
           .filter(it -> it.appliesTo(role) || it.equals(ClusterOptions.CLOSED))
           .filter(it -> !ofOtherRoles.contains(it.directive()))
           .forEach(found::add);
+    }
+    if (!directives(found).contains(PASSWORD)) {
+      // An edit of one file must not leave the data without a password.
+      former.members().values().stream()
+          .filter(member -> member.role() != ProcessRole.SENTINEL)
+          .flatMap(member -> lines(member.configFile(dir)).stream())
+          .map(ClusterLayout::parseLine)
+          .filter(it -> it.directive().equals(PASSWORD))
+          .findFirst()
+          .ifPresent(found::add);
     }
     return new KeptSettings(
         found.stream().filter(it -> !isGenerated(it, found, former) && isUsable(it)).toList());
@@ -73,7 +85,7 @@ public record KeptSettings(List<Setting> settings) {
         || directives(former.durability()).contains(directive)
         || directive.equals(ClusterLayout.REPLICA_PORT)
         || directive.equals(ControlDirectives.ZONE.name()) && former.zones() > 0
-        || directive.equals("masterauth") && directives(all).contains("requirepass")
+        || directive.equals("masterauth") && directives(all).contains(PASSWORD)
         || directive.equals("tls-replication") && all.contains(ClusterOptions.CLOSED);
   }
 

@@ -48,6 +48,15 @@ class KeptSettingsTest {
   }
 
   @Test
+  void aPasswordIsKeptAlthoughOneFileLacksIt() throws IOException {
+    write(parse("requirepass=pw"), 0);
+    Path file = dir.resolve("config/node-1.conf");
+    Files.writeString(file, Files.readString(file).replace("requirepass pw", ""));
+
+    assertThat(kept().settings()).isEqualTo(parse("requirepass=pw"));
+  }
+
+  @Test
   void aSettingIsKeptUntilItIsSetAgainOrUnset() throws IOException {
     write(parse("requirepass=pw", "save=900 1", "save=300 10", "maxmemory=1gb"), 0);
     assertThat(kept().except(parse("save="), List.of("requirepass")).settings())

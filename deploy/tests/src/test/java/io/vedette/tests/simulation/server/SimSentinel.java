@@ -332,9 +332,9 @@ public final class SimSentinel extends SimStatefulProcess {
     public void onEnd(SimSocket.End end) {
       if (isOpen) {
         LivenessEnd how = end == SimSocket.End.CLOSED ? LivenessEnd.FIN : LivenessEnd.OTHER;
-        perform(core.onLivenessConnectionClosed(copy, how, monotonicMs()));
+        perform(core.onLivenessConnectionClosed(copy, how, monotonicMs(), monotonicMs()));
       } else if (end == SimSocket.End.REFUSED && monotonicMs() - startedMs < MAX_REFUSAL_MS) {
-        perform(core.onLivenessConnectionRefused(copy, monotonicMs()));
+        perform(core.onLivenessConnectionRefused(copy, monotonicMs(), monotonicMs()));
       }
       schedule(
           isOpen ? 0 : RECONNECT_US,
