@@ -84,7 +84,10 @@ class SentinelChangeIT {
         assertThat(run(cluster, "up")).isZero();
       }
       assertThat(voters(cluster)).containsExactly("sentinel-1");
-      assertThat(Servers.call(cluster.proxy(), "GET", "kept").text()).isEqualTo("yes");
+      assertThat(Servers.call(cluster.proxy(), "GET", "kept").text()).startsWith("NOAUTH");
+      try (RespClient client = cluster.connect()) {
+        assertThat(client.require("GET", "kept").text()).isEqualTo("yes");
+      }
     }
   }
 }
