@@ -66,10 +66,11 @@ final class PipelineComparison implements Closeable {
   private final RespConnection redis;
   private final RespConnection proxy;
   private final RespConnection redisSubscriber;
-  private final RespConnection proxySubscriber;
+  private final Address proxyAddress;
   private final String channel;
   private final CommandMix mix;
   private final Draw draw;
+  private RespConnection proxySubscriber;
   private final long mixSeed;
   private Draw mixDraw;
   private long mixCommands;
@@ -81,7 +82,7 @@ final class PipelineComparison implements Closeable {
     this.redis = new RespConnection(redis);
     this.proxy = new RespConnection(proxy);
     this.redisSubscriber = new RespConnection(redis);
-    this.proxySubscriber = new RespConnection(proxy);
+    this.proxyAddress = proxy;
     this.channel = "news:" + database;
     this.mix = new TaggedMix(mix, "", PipelineComparison::isComparable);
     this.draw = new Draw(seed + database);
@@ -92,6 +93,17 @@ final class PipelineComparison implements Closeable {
       server.call("SELECT", Integer.toString(database));
     }
     redisSubscriber.call("SUBSCRIBE", channel);
+    subscribeAtProxy();
+  }
+
+  /** Replaces the subscriber, which the proxy disconnects if its shard fails over. */
+  void resubscribe() throws IOException {
+    proxySubscriber.close();
+    subscribeAtProxy();
+  }
+
+  private void subscribeAtProxy() throws IOException {
+    proxySubscriber = new RespConnection(proxyAddress);
     proxySubscriber.call("SUBSCRIBE", channel);
   }
 

@@ -103,6 +103,9 @@ class PipelineDifferentialIT {
     for (int left = PIPELINES_AFTER_OPERATION; left > 0; left -= isDone.get() ? 1 : 0) {
       commands += client.comparePipeline(mayPublish);
     }
+    if (!mayPublish) {
+      client.resubscribe();
+    }
     client.compareMessages();
     client.compareData();
     return commands;
