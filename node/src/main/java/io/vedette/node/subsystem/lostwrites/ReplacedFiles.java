@@ -66,7 +66,9 @@ final class ReplacedFiles {
       throws IOException {
     // The promise would not cover the writes that the copy acknowledges later.
     List<Path> aofFiles =
-        list(aofDirectory).stream().filter(it -> !it.endsWith(AofFile.FSYNC_PROMISE)).toList();
+        list(aofDirectory).stream()
+            .filter(it -> !it.getFileName().toString().equals(AofFile.FSYNC_PROMISE))
+            .toList();
     boolean hasSnapshot = Files.exists(snapshot);
     if (!hasSnapshot && aofFiles.isEmpty()) {
       return Optional.empty();
