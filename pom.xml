@@ -48,22 +48,23 @@
     <netty.version>4.2.22.Final</netty.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
-    <hash4j.version>0.31.0</hash4j.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
+    <hash4j.version>0.32.0</hash4j.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <junit.version>6.0.1</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <!-- The author of jqwik restricts who may use 1.10 and later. -->
     <jqwik.version>1.9.3</jqwik.version>
-    <archunit.version>1.4.1</archunit.version>
-    <kubernetes-client.version>25.0.0</kubernetes-client.version>
+    <archunit.version>1.5.1</archunit.version>
+    <kubernetes-client.version>27.0.1</kubernetes-client.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <jedis.version>7.1.0</jedis.version>
-    <lettuce.version>7.1.0.RELEASE</lettuce.version>
-    <redisson.version>4.8.0</redisson.version>
-    <spring-integration.version>7.0.2</spring-integration.version>
-    <google-java-format.version>1.34.1</google-java-format.version>
+    <jedis.version>8.0.2</jedis.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
+    <redisson.version>4.9.0</redisson.version>
+    <spring-integration.version>7.2.1</spring-integration.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <!-- On busy cores, the C2 compiler takes more time than it saves, even in the simulations. Test JVMs share a
          directory, so jqwik keeps no file. Lettuce supports only Netty's older native transports. A test that hangs
          in a socket cannot be interrupted, so it fails from another thread. In the other mode, JUnit fails a class if its
@@ -288,56 +289,40 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
-          <version>3.4.1</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-enforcer-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-resources-plugin</artifactId>
+          <version>3.5.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-jar-plugin</artifactId>
+          <version>3.5.1</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <version>3.11.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>3.8.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
-        <!-- Maven itself may run on JDK 17. This plugin finds an installed JDK 25 for the compiler and the tests. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[${java.release},)</version>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <release>${java.release}</release>
           <parameters>true</parameters>
@@ -369,7 +354,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>@{coverage.agent} ${test.jvm.flags}</argLine>
           <trimStackTrace>false</trimStackTrace>
@@ -404,6 +389,14 @@
             </goals>
             <configuration>
               <rules>
+                <requireJavaVersion>
+                  <version>${java.release}</version>
+                  <message>The build needs JDK ${java.release} or newer. Set JAVA_HOME to its directory.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>The build needs Maven 3.10 or newer; see https://maven.apache.org/install.html</message>
+                </requireMavenVersion>
                 <requireProperty>
                   <property>akka.version</property>
                   <regex>2\.8\.5</regex>
@@ -447,7 +440,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.5.0</version>
+            <version>3.8.1</version>
             <executions>
               <execution>
                 <id>a-named-test-has-run</id>
@@ -479,7 +472,7 @@
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.14</version>
+            <version>0.8.16</version>
             <executions>
               <execution>
                 <id>agent</id>

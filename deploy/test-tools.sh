@@ -2,6 +2,7 @@
 # Installs the programs that the tests need. Sourced by test.sh.
 # A package that would add a service, a timer or a cron job is unpacked into the user's cache instead.
 
+node_release=26
 php_packages=(php-cli php-redis php-illuminate-{redis,queue,cache,events,config,bus})
 without_tool='Tests that need it are skipped, or fail if CI=true.'
 
@@ -14,6 +15,7 @@ install_test_tools() {
   unpack_from_debian haproxy haproxy haproxy
   has_php_service || unpack_from_debian php php "${php_packages[@]}"
   install_from_conda_forge seaweedfs seaweedfs weed
+  install_node
   unpack_predis
   unpack_from_debian prometheus promtool prometheus
   install_reference_redis
@@ -26,7 +28,7 @@ install_test_tools() {
 missing_packages() {
   local tool tools=(redis-cli:redis-tools redis-benchmark:redis-tools redis-check-aof:redis-tools)
   [ "$1" = quick ] || tools+=(ip:iproute2 strace:strace mkfs.xfs:xfsprogs spin:spin gcc:gcc
-    sidekiq:ruby-sidekiq node:nodejs npm:npm)
+    sidekiq:ruby-sidekiq)
   [ "$1" = quick ] || type -P google-chrome >/dev/null || tools+=(chromium:chromium)
   [ "$1" != release ] || tools+=(iptables:iptables podman:podman runc:runc podman-compose:podman-compose
     debootstrap:debootstrap systemd-analyze:systemd /usr/lib/podman/netavark:netavark
@@ -68,6 +70,17 @@ install_from_conda_forge() {
   local prefix=$tool_cache/vedette-$1
   [ ! -x "$prefix/bin/$3" ] && ! type -P "$3" >/dev/null || return 0
   install_with_conda "$prefix" "$2" || say "not installed: $1, which needs micromamba, mamba or conda. $without_tool"
+}
+
+# Debian's Node.js is older than the JavaScript applications require.
+install_node() {
+  local prefix=$tool_cache/vedette-node-$node_release
+  ! node -e "process.exit(parseInt(process.versions.node) >= $node_release ? 0 : 1)" 2>/dev/null || return 0
+  if [ -f "$prefix/.complete" ] || install_with_conda "$prefix" "nodejs=$node_release"; then
+    PATH=$prefix/bin:$PATH
+  else
+    say "not installed: Node.js $node_release, which needs micromamba, mamba or conda. $without_tool"
+  fi
 }
 
 # The differential tests need this exact version. It stays off the PATH, where Debian's Redis stands for older servers.

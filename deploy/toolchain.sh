@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# Finds or installs the JDK and Maven. Sourced by deploy/vedette.
+# Finds or installs the JDK, and finds Maven. Sourced by deploy/vedette.
 
 tool_cache=${XDG_CACHE_HOME:-${HOME:-}/.cache}
 toolchain=$tool_cache/vedette-jdk-$java_release
@@ -83,10 +83,6 @@ install_with_conda() {
   ) 8>"$prefix.lock"
 }
 
-install_toolchain() {
-  install_with_conda "$toolchain" "openjdk=$java_release" maven
-}
-
 has_apt_package() {
   [ -n "$(apt-cache show "$1" 2>/dev/null)" ]
 }
@@ -119,25 +115,15 @@ print_jdk_download() {
 
 need_java() {
   find_java && return
-  install_toolchain && find_java && return
+  install_with_conda "$toolchain" "openjdk=$java_release" && find_java && return
   local package=openjdk-$java_release-jdk-headless commands
   may_install && update_package_lists && has_apt_package "$package" && install_packages "$package" && find_java && return
   if has_apt_package "$package"; then commands=$(print_install_command "$package"); else commands=$(print_jdk_download); fi
-  find_maven || commands+=$'\n    '$(print_install_command maven)
   die "JDK $java_release or newer was not found. If it is installed, set JAVA_HOME to its directory. Otherwise run:
     $commands"
 }
 
-# Puts Maven on the PATH. That leaves out the other programs of the conda environment.
-find_maven() {
-  type -P mvn >/dev/null && return
-  [ -f "$toolchain/.complete" ] && PATH=$PATH:$(dirname "$(readlink -f "$toolchain/bin/mvn")")
-}
-
+# The package managers still offer older releases, so this installs nothing. The build checks the version.
 need_maven() {
-  find_maven && return
-  install_toolchain && find_maven && return
-  may_install && install_packages maven && find_maven && return
-  die "Maven 3.8 or newer (mvn) was not found. To install it, run:
-    $(print_install_command maven)"
+  type -P mvn >/dev/null || die "Maven 3.10 or newer (mvn) was not found. To install it, see https://maven.apache.org/install.html"
 }

@@ -29,6 +29,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - uses: mamba-org/setup-micromamba@v3
       # Root is needed to install the test tools and to create network namespaces and loop devices.
       - run: sudo env "JAVA_HOME=$JAVA_HOME" "PATH=$PATH" .ci/run --part ${{ matrix.part }}/3
@@ -51,6 +54,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       # Root is needed to install the test tools.
       - run: sudo env "JAVA_HOME=$JAVA_HOME" "PATH=$PATH" deploy/vedette test
 
@@ -63,6 +69,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - name: Run the README's commands with the system's bash
         run: |
           export PATH=/bin:$PATH
@@ -83,6 +92,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       # The profile named-tests runs a shell script.
       - name: Test the embedded server and cluster
         shell: bash

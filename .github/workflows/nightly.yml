@@ -21,6 +21,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - uses: mamba-org/setup-micromamba@v3
       # Root is needed to install the test tools and to create network namespaces and loop devices.
       - run: sudo env "JAVA_HOME=$JAVA_HOME" "PATH=$PATH" .ci/run --release
@@ -43,5 +46,8 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       # Root is needed to install the test tools. The log ends with the command that replays each failing seed.
       - run: sudo env "JAVA_HOME=$JAVA_HOME" "PATH=$PATH" deploy/vedette test --explore 30

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisSentinelPool;
 
+@SuppressWarnings("deprecation") // Applications still use JedisSentinelPool.
 class VedetteClusterTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String KEY = "order:17";

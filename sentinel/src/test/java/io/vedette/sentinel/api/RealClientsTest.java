@@ -17,6 +17,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisSentinelPool;
 
 /** Tests the Sentinel API with unmodified client libraries. */
+@SuppressWarnings("deprecation") // Applications still use JedisSentinelPool.
 class RealClientsTest {
   private static final int WAIT_TIMEOUT_MS = 60_000;
 

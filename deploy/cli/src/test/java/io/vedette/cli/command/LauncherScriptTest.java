@@ -32,8 +32,8 @@ class LauncherScriptTest {
       """
       #!/bin/bash
       echo "conda $*"
-      mkdir -p "$5"/{bin,lib/jvm/bin} && cd "$5" || exit
-      for program in bin/mvn lib/jvm/bin/java{,c}; do : >$program; chmod +x $program; done
+      mkdir -p "$5"/lib/jvm/bin && cd "$5" || exit
+      for program in lib/jvm/bin/java{,c}; do : >$program; chmod +x $program; done
       echo 'JAVA_VERSION="999.0.1"' >lib/jvm/release
       exit ${CONDA_STATUS:-0}
       """;
@@ -59,25 +59,26 @@ class LauncherScriptTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"micromamba", "mamba", "conda"})
-  void installsTheJdkAndMavenOnceAndIgnoresAnIncompleteInstallation(String conda)
-      throws IOException {
+  void installsTheJdkOnceAndIgnoresAnIncompleteInstallation(String conda) throws IOException {
     install(conda, CONDA);
-    String need = "need_java; need_maven; echo $java_home; type -P mvn";
+    String need = "need_java; echo $java_home";
     assertThat(run("VEDETTE_INSTALL=never; " + need)).contains("not found").doesNotContain("conda");
     assertThat(run("export CONDA_STATUS=1; " + need)).contains("not found");
-    assertThat(run(need)).contains("-c conda-forge openjdk=999 maven");
-    assertThat(run(need))
-        .contains("vedette-jdk-999/lib/jvm", "vedette-jdk-999/bin/mvn")
-        .doesNotContain("conda");
+    assertThat(run(need)).contains("-c conda-forge openjdk=999");
+    assertThat(run(need)).contains("vedette-jdk-999/lib/jvm").doesNotContain("conda");
   }
 
   @Test
   void printsTheCommandsOfThisSystem() throws IOException {
     install("dnf", "");
+    assertThat(run("need_java")).contains("-C ~/.jdks", "dnf install curl").doesNotContain("apt");
     install("wget", "");
-    assertThat(run("need_java"))
-        .contains("wget -O-", "-C ~/.jdks", "dnf install maven")
-        .doesNotContain("apt");
+    assertThat(run("need_java")).contains("wget -O-").doesNotContain("curl");
+  }
+
+  @Test
+  void namesTheRequiredMavenIfThereIsNone() {
+    assertThat(run("need_maven")).contains("Maven 3.10 or newer (mvn) was not found");
   }
 
   @ParameterizedTest

@@ -17,14 +17,13 @@ import io.lettuce.core.protocol.ProtocolVersion;
 import io.vedette.client.Address;
 import java.util.List;
 import java.util.stream.IntStream;
+import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.JedisPooled;
-import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.Response;
+import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.params.ScanParams;
 import redis.clients.jedis.params.SetParams;
 
@@ -47,7 +46,12 @@ public final class JavaClients {
             .build();
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setTestOnBorrow(true);
-    try (JedisPooled jedis = new JedisPooled(pool, new HostAndPort(at.host(), at.port()), config)) {
+    try (UnifiedJedis jedis =
+        redis.clients.jedis.RedisClient.builder()
+            .hostAndPort(at.host(), at.port())
+            .clientConfig(config)
+            .poolConfig(pool)
+            .build()) {
       assertThat(jedis.set(prefix + "text", "a\r\nb")).isEqualTo("OK");
       assertThat(jedis.get(prefix + "text")).isEqualTo("a\r\nb");
       assertThat(jedis.get(prefix + "none")).isNull();
@@ -67,8 +71,8 @@ public final class JavaClients {
     }
   }
 
-  private static void pipelineWithJedis(JedisPooled jedis, String prefix) {
-    try (Pipeline pipeline = jedis.pipelined()) {
+  private static void pipelineWithJedis(UnifiedJedis jedis, String prefix) {
+    try (AbstractPipeline pipeline = jedis.pipelined()) {
       List<Response<Long>> counts =
           IntStream.range(0, PIPELINED)
               .mapToObj(i -> pipeline.incr(prefix + "count:" + i % 7))
@@ -79,7 +83,7 @@ public final class JavaClients {
     }
   }
 
-  private static void transactionWithJedis(JedisPooled jedis, String prefix) {
+  private static void transactionWithJedis(UnifiedJedis jedis, String prefix) {
     String balance = "{" + prefix + "account}:balance";
     String note = "{" + prefix + "account}:note";
     jedis.set(balance, "10");

@@ -29,6 +29,7 @@ final class CachingClients {
 
   private CachingClients() {}
 
+  @SuppressWarnings("deprecation") // Applications still use this API.
   static void walkWithLettuce(Address at) {
     RedisURI uri = RedisURI.builder().withHost(at.host()).withPort(at.port()).build();
     Map<String, String> kept = new ConcurrentHashMap<>();
@@ -62,8 +63,17 @@ final class CachingClients {
             .timeoutMillis(TIMEOUT_MS)
             .build();
     Cache cache = CacheFactory.getCache(CacheConfig.builder().maxSize(CACHED).build());
-    try (UnifiedJedis reader = new UnifiedJedis(server, config, cache);
-        UnifiedJedis writer = new UnifiedJedis(server, config)) {
+    try (UnifiedJedis reader =
+            redis.clients.jedis.RedisClient.builder()
+                .hostAndPort(server)
+                .clientConfig(config)
+                .cache(cache)
+                .build();
+        UnifiedJedis writer =
+            redis.clients.jedis.RedisClient.builder()
+                .hostAndPort(server)
+                .clientConfig(config)
+                .build()) {
       writer.set("jedis:kept", "old");
       assertThat(reader.get("jedis:kept")).isEqualTo("old");
       assertThat(reader.get("jedis:kept")).isEqualTo("old");

@@ -51,6 +51,7 @@ import redis.clients.jedis.RedisProtocol;
 
 /** Tests unmodified client libraries through the proxy, and with sentinels during a failover. */
 @BorrowsCluster(ClusterKind.EMBEDDED_ONE_SHARD)
+@SuppressWarnings("deprecation") // Applications still use JedisSentinelPool.
 class ClientLibrariesIT {
   private static final String MASTER = "shard-0";
 
@@ -181,13 +182,12 @@ class ClientLibrariesIT {
     // check.
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        Servers.call(cluster.sentinels().getFirst(), "SENTINEL", "REPLICAS", MASTER)
-                            .items())
-                    .map(replica -> replica.fields().get("flags").text())
-                    .containsExactly("slave", "slave"));
+        .untilAsserted(() ->
+            assertThat(
+                    Servers.call(cluster.sentinels().getFirst(), "SENTINEL", "REPLICAS", MASTER)
+                        .items())
+                .map(replica -> replica.fields().get("flags").text())
+                .containsExactly("slave", "slave"));
     assertThat(RealTools.run(List.of(RealTools.PYTHON, "-c", script)).ofSuccess())
         .isEqualTo(
             String.format(

@@ -39,6 +39,7 @@ import redis.clients.jedis.JedisCluster;
 
 /** Tests Redis Cluster clients against the shards' masters during topology changes. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@SuppressWarnings("deprecation") // Applications still use JedisCluster.
 class ClusterClientsIT {
   private static final int KEYS = 500;
 
@@ -161,11 +162,10 @@ class ClusterClientsIT {
     assertThatAllIsThere(one, other);
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(heard)
-                    .containsSubsequence("FAILING_OVER", "FAILED_OVER")
-                    .containsSubsequence("MIGRATING", "MIGRATED"));
+        .untilAsserted(() ->
+            assertThat(heard)
+                .containsSubsequence("FAILING_OVER", "FAILED_OVER")
+                .containsSubsequence("MIGRATING", "MIGRATED"));
     assertThat(scanned("jedis:*")).hasSize(Math.min(KEYS, one.written)).doesNotHaveDuplicates();
   }
 
@@ -216,11 +216,10 @@ class ClusterClientsIT {
       set(asked, "cluster-preferred-endpoint-type", "hostname");
       await()
           .atMost(WAIT_TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(Servers.call(asked, "CLUSTER", "NODES").text())
-                      .containsPattern(":" + announcing.port() + "@\\d+,localhost master")
-                      .doesNotContain("disconnected"));
+          .untilAsserted(() ->
+              assertThat(Servers.call(asked, "CLUSTER", "NODES").text())
+                  .containsPattern(":" + announcing.port() + "@\\d+,localhost master")
+                  .doesNotContain("disconnected"));
       assertThat(Servers.call(asked, "GET", "a"))
           .asString()
           .contains("MOVED 15495 localhost:" + announcing.port());
@@ -241,19 +240,17 @@ class ClusterClientsIT {
     jedis.set("a", "1");
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        Servers.call(asked, "CLUSTER", "SHARDS")
-                            .items()
-                            .getLast()
-                            .fields()
-                            .get("nodes")
-                            .items())
-                    .hasSizeGreaterThan(1)
-                    .noneMatch(
-                        node ->
-                            node.fields().get("replication-offset").equals(new Reply.Number(0))));
+        .untilAsserted(() ->
+            assertThat(
+                    Servers.call(asked, "CLUSTER", "SHARDS")
+                        .items()
+                        .getLast()
+                        .fields()
+                        .get("nodes")
+                        .items())
+                .hasSizeGreaterThan(1)
+                .noneMatch(
+                    node -> node.fields().get("replication-offset").equals(new Reply.Number(0))));
   }
 
   private static void set(Address copy, String directive, String value) throws IOException {

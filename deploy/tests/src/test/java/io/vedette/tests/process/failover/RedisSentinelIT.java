@@ -33,6 +33,7 @@ import redis.clients.jedis.JedisSentinelPool;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Our sentinels watch real Redis servers, alone and together with Redis's sentinels. */
+@SuppressWarnings("deprecation") // Applications still use JedisSentinelPool.
 class RedisSentinelIT {
   private static final String MASTER = "mymaster";
   private static final int SERVERS = 3;
@@ -130,33 +131,30 @@ class RedisSentinelIT {
 
   private void awaitAcquaintance() {
     for (Address each : sentinels) {
-      awaitTrue(
-          () -> {
-            try (Jedis sentinel = new Jedis(each.host(), each.port(), TIMEOUT_MS)) {
-              return sentinel.sentinelSentinels(MASTER).size() == sentinels.size() - 1
-                  && sentinel.sentinelReplicas(MASTER).size() == SERVERS - 1;
-            }
-          });
+      awaitTrue(() -> {
+        try (Jedis sentinel = new Jedis(each.host(), each.port(), TIMEOUT_MS)) {
+          return sentinel.sentinelSentinels(MASTER).size() == sentinels.size() - 1
+              && sentinel.sentinelReplicas(MASTER).size() == SERVERS - 1;
+        }
+      });
     }
   }
 
   private Set<String> mastersToldOf() {
     return sentinels.stream()
-        .map(
-            each -> {
-              try (Jedis sentinel = new Jedis(each.host(), each.port(), TIMEOUT_MS)) {
-                return sentinel.sentinelGetMasterAddrByName(MASTER).get(1);
-              }
-            })
+        .map(each -> {
+          try (Jedis sentinel = new Jedis(each.host(), each.port(), TIMEOUT_MS)) {
+            return sentinel.sentinelGetMasterAddrByName(MASTER).get(1);
+          }
+        })
         .collect(Collectors.toSet());
   }
 
   private void awaitSuccessor(int formerPort) {
-    awaitTrue(
-        () -> {
-          Set<String> told = mastersToldOf();
-          return told.size() == 1 && !told.contains(Integer.toString(formerPort));
-        });
+    awaitTrue(() -> {
+      Set<String> told = mastersToldOf();
+      return told.size() == 1 && !told.contains(Integer.toString(formerPort));
+    });
   }
 
   private static boolean follows(int port, int masterPort) {
@@ -205,22 +203,21 @@ class RedisSentinelIT {
     startOurs(file);
     awaitAcquaintance();
     AtomicLong acknowledged = new AtomicLong();
-    awaitTrue(
-        () -> {
-          try (Jedis client = new Jedis("127.0.0.1", firstPort)) {
-            acknowledged.set(client.incr("counter"));
-            // A failover aborts by design if a server stalls, so the operator asks again.
-            if (mastersToldOf().contains(Integer.toString(firstPort))) {
-              Servers.call(sentinels.getFirst(), "SENTINEL", "FAILOVER", MASTER, "COORDINATED");
-            }
-            for (int i = 0; i < 1_000; i++) {
-              acknowledged.set(client.incr("counter"));
-            }
-            return false;
-          } catch (JedisException _) {
-            return !mastersToldOf().contains(Integer.toString(firstPort));
-          }
-        });
+    awaitTrue(() -> {
+      try (Jedis client = new Jedis("127.0.0.1", firstPort)) {
+        acknowledged.set(client.incr("counter"));
+        // A failover aborts by design if a server stalls, so the operator asks again.
+        if (mastersToldOf().contains(Integer.toString(firstPort))) {
+          Servers.call(sentinels.getFirst(), "SENTINEL", "FAILOVER", MASTER, "COORDINATED");
+        }
+        for (int i = 0; i < 1_000; i++) {
+          acknowledged.set(client.incr("counter"));
+        }
+        return false;
+      } catch (JedisException _) {
+        return !mastersToldOf().contains(Integer.toString(firstPort));
+      }
+    });
     awaitTrue(() -> follows(firstPort, Integer.parseInt(mastersToldOf().iterator().next())));
     assertThat(Long.parseLong(Servers.call(master.address(), "GET", "counter").text()))
         .isGreaterThanOrEqualTo(acknowledged.get());
@@ -338,11 +335,10 @@ class RedisSentinelIT {
             .start(
                 directory.resolve("log"),
                 List.of("server", file.toString(), "--sentinel", "--aclfile", "users.acl"));
-    running.add(
-        () -> {
-          process.signal("KILL");
-          awaitTrue(() -> !process.isAlive());
-        });
+    running.add(() -> {
+      process.signal("KILL");
+      awaitTrue(() -> !process.isAlive());
+    });
     Address at = sentinels.getFirst();
     awaitTrue(() -> Servers.call(at, "ACL", "SETUSER", "second").is("OK"));
     Servers.call(at, "ACL", "SAVE");

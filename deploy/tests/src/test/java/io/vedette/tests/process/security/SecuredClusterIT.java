@@ -63,6 +63,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * cluster's CA are accepted, and operations work as they do without TLS.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@SuppressWarnings("deprecation") // Applications still use the socket factory option of Jedis.
 class SecuredClusterIT {
   private static final int SHARDS = 4;
 
@@ -260,11 +261,10 @@ class SecuredClusterIT {
     }
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(cluster.view().notices().certificateDays())
-                    .hasSize(members().size())
-                    .allSatisfy((_, days) -> assertThat(days).isEqualTo(19)));
+        .untilAsserted(() ->
+            assertThat(cluster.view().notices().certificateDays())
+                .hasSize(members().size())
+                .allSatisfy((_, days) -> assertThat(days).isEqualTo(19)));
     assertThat(cluster.view().warnings()).singleElement().asString().startsWith("renew the TLS");
     for (ClusterMember member : members()) {
       assertThat(metricsAt(member.httpPort())).contains("vedette_tls_certificate_days_left 19.");
@@ -281,12 +281,11 @@ class SecuredClusterIT {
     try (RespClient reader = RespClient.connect(cluster.proxy(), TIMEOUT_MS, access("second"))) {
       writer.stopAndVerify(reader);
     }
-    assertThatThrownBy(
-            () ->
-                RespClient.connect(
-                    cluster.proxy(),
-                    TIMEOUT_MS,
-                    new ClientAccess(List.of(new Login("", "second")), Optional.of(retiredClient))))
+    assertThatThrownBy(() ->
+            RespClient.connect(
+                cluster.proxy(),
+                TIMEOUT_MS,
+                new ClientAccess(List.of(new Login("", "second")), Optional.of(retiredClient))))
         .isInstanceOf(IOException.class);
   }
 

@@ -26,6 +26,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
 /** Tests sentinels and proxies that have both {@code port} and {@code tls-port}. */
+@SuppressWarnings("deprecation") // Applications still use the socket factory option of Jedis.
 class TlsDiscoveryIT {
   private static final String HOST = "127.0.0.1";
 
