@@ -86,9 +86,8 @@ public final class ProcessLog extends ContextAwareBase implements Configurator {
           case NOTHING -> Level.OFF;
         };
     log.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(minimum);
-    LIBRARIES.forEach(
-        (name, level) ->
-            log.getLogger(name).setLevel(level.isGreaterOrEqual(minimum) ? level : minimum));
+    LIBRARIES.forEach((name, level) ->
+        log.getLogger(name).setLevel(level.isGreaterOrEqual(minimum) ? level : minimum));
   }
 
   /** Drops the events of the warm-up's scratch copies. */

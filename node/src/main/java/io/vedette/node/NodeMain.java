@@ -73,7 +73,8 @@ public final class NodeMain {
             vedette server /etc/redis/redis.conf --port 6380 --appendonly yes
           With --sentinel, runs a sentinel for the Redis masters in FILE instead.
 
-          See docs/reference/DIRECTIVES.md for all directives.""";
+          See docs/reference/DIRECTIVES.md for all directives.\
+          """;
       case "node" ->
           """
           usage: vedette node --config FILE [--DIRECTIVE VALUE]...
@@ -81,7 +82,8 @@ public final class NodeMain {
           Runs a cluster node, which hosts the shard copies (masters and replicas) that the
           sentinels assign to it. FILE must set name, port-base, control-port and sentinels.
 
-          See docs/reference/DIRECTIVES.md for all directives.""";
+          See docs/reference/DIRECTIVES.md for all directives.\
+          """;
       default ->
           """
           usage: vedette proxy --config FILE [--DIRECTIVE VALUE]...
@@ -89,7 +91,8 @@ public final class NodeMain {
           Runs a proxy, which lets clients use a cluster as if it were a single server. FILE must
           set name, control-port and sentinels.
 
-          See docs/reference/DIRECTIVES.md for all directives.""";
+          See docs/reference/DIRECTIVES.md for all directives.\
+          """;
     };
   }
 }

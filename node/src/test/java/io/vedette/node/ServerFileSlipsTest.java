@@ -140,11 +140,9 @@ class ServerFileSlipsTest {
       Files.writeString(dir.resolve(AOF), "in the way");
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThatThrownBy(() -> client.set("key", "value"))
-                      .hasMessageContainingAll(
-                          "MISCONF", AOF, "create it as a writable directory"));
+          .untilAsserted(() ->
+              assertThatThrownBy(() -> client.set("key", "value"))
+                  .hasMessageContainingAll("MISCONF", AOF, "create it as a writable directory"));
       Files.delete(dir.resolve(AOF));
       awaitRewrites(client, 2);
       client.rpush("list", "4");

@@ -81,30 +81,28 @@ final class DatabaseDefaultUser {
         .queries()
         .answer(
             ConfiguredDefaultUser.SUBJECT, _ -> CompletableFuture.completedFuture(SENTINEL_REPLY));
-    control.setConnectionListener(
-        peer -> {
-          onConnection.accept(peer);
-          if (!sentinels.contains(peer)) {
-            ask(control, peer);
-          }
-        });
+    control.setConnectionListener(peer -> {
+      onConnection.accept(peer);
+      if (!sentinels.contains(peer)) {
+        ask(control, peer);
+      }
+    });
   }
 
   private void ask(ControlTransport control, Endpoint peer) {
     control
         .queries()
         .ask(peer, ConfiguredDefaultUser.SUBJECT, "")
-        .whenComplete(
-            (reply, failure) -> {
-              if (failure == null) {
-                if (!reply.equals(SENTINEL_REPLY)) {
-                  onReport(peer, ConfiguredDefaultUser.parse(reply), control.openPeers());
-                }
-              } else if (control.openPeers().contains(peer)) {
-                // The reply is lost if the peer has not connected to this process yet.
-                BackgroundThreads.delayed(RETRY_MS).execute(() -> ask(control, peer));
-              }
-            });
+        .whenComplete((reply, failure) -> {
+          if (failure == null) {
+            if (!reply.equals(SENTINEL_REPLY)) {
+              onReport(peer, ConfiguredDefaultUser.parse(reply), control.openPeers());
+            }
+          } else if (control.openPeers().contains(peer)) {
+            // The reply is lost if the peer has not connected to this process yet.
+            BackgroundThreads.delayed(RETRY_MS).execute(() -> ask(control, peer));
+          }
+        });
   }
 
   /** Calls the listener with the user now and after each update. The listener must not block. */
@@ -118,20 +116,16 @@ final class DatabaseDefaultUser {
    * password. The sentinel keeps its own permissions, and never loses its password.
    */
   void subscribeIfShared(SentinelPassword password, Consumer<User> listener) {
-    subscribe(
-        _ -> {
-          reports.values().forEach(report -> password.compareWith(parse(report.rules())));
-          changed.ifPresent(password::compareWith);
-          changed
-              .filter(user -> password.isShared() && !user.needsNoPassword())
-              .map(
-                  user ->
-                      user.passwords().stream()
-                          .map(hash -> " #" + hash)
-                          .collect(Collectors.joining()))
-              .map(hashes -> parse("on ~* &* +@all" + hashes))
-              .ifPresent(listener);
-        });
+    subscribe(_ -> {
+      reports.values().forEach(report -> password.compareWith(parse(report.rules())));
+      changed.ifPresent(password::compareWith);
+      changed
+          .filter(user -> password.isShared() && !user.needsNoPassword())
+          .map(user ->
+              user.passwords().stream().map(hash -> " #" + hash).collect(Collectors.joining()))
+          .map(hashes -> parse("on ~* &* +@all" + hashes))
+          .ifPresent(listener);
+    });
   }
 
   /** Records the hashes of the database's earlier passwords, as reported by another sentinel. */
@@ -153,9 +147,8 @@ final class DatabaseDefaultUser {
     List<String> addresses = connected.stream().map(Endpoint::toString).toList();
     reports
         .entrySet()
-        .removeIf(
-            old ->
-                old.getValue().isProxy() == report.isProxy() && !addresses.contains(old.getKey()));
+        .removeIf(old ->
+            old.getValue().isProxy() == report.isProxy() && !addresses.contains(old.getKey()));
     reports.putLast(peer.toString(), report);
     store.save(
         reports.entrySet().stream()

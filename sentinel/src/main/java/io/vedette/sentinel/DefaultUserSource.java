@@ -38,13 +38,12 @@ record DefaultUserSource(DatabaseDefaultUser database, Optional<SentinelPassword
    * opens.
    */
   void follow(ControlTransport control, List<Endpoint> sentinels) {
-    password.ifPresent(
-        own ->
-            control
-                .queries()
-                .answer(
-                    HISTORY_SUBJECT,
-                    _ -> CompletableFuture.completedFuture(String.join("\n", own.history()))));
+    password.ifPresent(own ->
+        control
+            .queries()
+            .answer(
+                HISTORY_SUBJECT,
+                _ -> CompletableFuture.completedFuture(String.join("\n", own.history()))));
     database.follow(
         control,
         sentinels,
@@ -56,15 +55,13 @@ record DefaultUserSource(DatabaseDefaultUser database, Optional<SentinelPassword
     control
         .queries()
         .ask(peer, HISTORY_SUBJECT, "")
-        .whenComplete(
-            (reply, failure) -> {
-              if (failure == null) {
-                database.onHistory(own, reply.lines().toList());
-              } else if (failure instanceof TimeoutException
-                  && control.openPeers().contains(peer)) {
-                requestPasswordHistory(control, peer, own);
-              }
-            });
+        .whenComplete((reply, failure) -> {
+          if (failure == null) {
+            database.onHistory(own, reply.lines().toList());
+          } else if (failure instanceof TimeoutException && control.openPeers().contains(peer)) {
+            requestPasswordHistory(control, peer, own);
+          }
+        });
   }
 
   void connect(SentinelPort port) {

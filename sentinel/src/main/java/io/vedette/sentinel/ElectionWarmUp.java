@@ -125,11 +125,10 @@ final class ElectionWarmUp {
 
   private void step() {
     nowMs += STEP_MS;
-    sentinels.forEach(
-        (control, core) -> {
-          nodes.values().forEach(node -> send(control, node.announce()));
-          perform(core, core.tick(nowMs));
-        });
+    sentinels.forEach((control, core) -> {
+      nodes.values().forEach(node -> send(control, node.announce()));
+      perform(core, core.tick(nowMs));
+    });
     while (!deliveries.isEmpty()) {
       deliveries.remove().run();
     }

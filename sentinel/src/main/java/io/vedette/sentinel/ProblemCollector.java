@@ -82,10 +82,9 @@ final class ProblemCollector {
             byName ->
                 ComparedSettings.agreed(byName)
                     .filter(_ -> views.group().hasMajority() && !views.topology().isNone())
-                    .map(
-                        it ->
-                            new FaultTolerance(views.failureModel(), it)
-                                .describe(control.backupStatus()))
+                    .map(it ->
+                        new FaultTolerance(views.failureModel(), it)
+                            .describe(control.backupStatus()))
                     .orElse(List.of()),
             worker);
   }

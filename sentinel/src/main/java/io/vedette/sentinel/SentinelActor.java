@@ -178,10 +178,8 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
       LongSupplier clockMs,
       Function<ActorRef<Command>, World> world) {
     Behavior<Command> behavior =
-        Behaviors.setup(
-            context ->
-                new SentinelActor(
-                    context, config, random, clockMs, world.apply(context.getSelf())));
+        Behaviors.setup(context ->
+            new SentinelActor(context, config, random, clockMs, world.apply(context.getSelf())));
     return Behaviors.transformMessages(
         ToSentinel.class, behavior, match -> match.match(ToSentinel.class, Received::new));
   }

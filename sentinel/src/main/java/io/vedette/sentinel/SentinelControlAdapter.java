@@ -233,13 +233,12 @@ final class SentinelControlAdapter implements SentinelControl, LivenessConnectio
   private <T> void ask(Function<ActorRef<T>, SentinelActor.Command> request, Consumer<T> answer) {
     AskPattern.ask(sentinel, request, ASK_TIMEOUT, system.scheduler())
         .thenAcceptAsync(answer, loop)
-        .exceptionally(
-            failure -> {
-              if (CoordinatedShutdown.get(system).getShutdownReason().isEmpty()) {
-                LoggerFactory.getLogger("Sentinel").warn("Cannot answer a request", failure);
-              }
-              return null;
-            });
+        .exceptionally(failure -> {
+          if (CoordinatedShutdown.get(system).getShutdownReason().isEmpty()) {
+            LoggerFactory.getLogger("Sentinel").warn("Cannot answer a request", failure);
+          }
+          return null;
+        });
   }
 
   @Override

@@ -598,12 +598,11 @@ public final class SentinelCore {
   private void spread(boolean isBusy, long nowMs) {
     masterRebalancer
         .consider(isBusy, nowMs)
-        .ifPresent(
-            move -> {
-              out.emit("+spread", MemberNames.replica(move.shard(), move.to()));
-              reconciler.requestHandover(
-                  move.shard().name(), Optional.of(move.to()), "rebalancing of masters", nowMs);
-            });
+        .ifPresent(move -> {
+          out.emit("+spread", MemberNames.replica(move.shard(), move.to()));
+          reconciler.requestHandover(
+              move.shard().name(), Optional.of(move.to()), "rebalancing of masters", nowMs);
+        });
     if (slotRebalancer.checkDue(isBusy, nowMs)) {
       Optional<Refusal> refusal =
           reconciler

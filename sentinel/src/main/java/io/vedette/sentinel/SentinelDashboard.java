@@ -91,12 +91,10 @@ final class SentinelDashboard implements DashboardSource {
     String node = Role.NODE.actorName();
     views.topology().shards().stream()
         .flatMap(shard -> shard.copies().stream())
-        .forEach(
-            copy ->
-                all.putIfAbsent(
-                    node + " " + copy.node(),
-                    new ProcessDescriptor(
-                        node, copy.node(), copy.control(), copy.endpoint(), false)));
+        .forEach(copy ->
+            all.putIfAbsent(
+                node + " " + copy.node(),
+                new ProcessDescriptor(node, copy.node(), copy.control(), copy.endpoint(), false)));
     return List.copyOf(all.values());
   }
 
@@ -105,15 +103,14 @@ final class SentinelDashboard implements DashboardSource {
     record Seen(Map<String, Object> stats, SentinelViews views) {}
     return SentinelRoutes.diagnose(
             control, (views, problems) -> new Seen(ClusterStatsJson.of(views, problems), views))
-        .thenCompose(
-            seen ->
-                use.look(nodes(seen.views()))
-                    .thenCombine(
-                        control.faultTolerance(seen.views()),
-                        (known, tolerance) -> {
-                          seen.stats().put("survives", tolerance);
-                          return Json.write(complete(viewer, seen.stats(), known));
-                        }));
+        .thenCompose(seen ->
+            use.look(nodes(seen.views()))
+                .thenCombine(
+                    control.faultTolerance(seen.views()),
+                    (known, tolerance) -> {
+                      seen.stats().put("survives", tolerance);
+                      return Json.write(complete(viewer, seen.stats(), known));
+                    }));
   }
 
   /** Returns the control addresses of the live nodes, by name. */

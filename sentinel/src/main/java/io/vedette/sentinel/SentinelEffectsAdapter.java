@@ -164,15 +164,14 @@ final class SentinelEffectsAdapter implements SentinelActor.World {
     StringBuilder masters = new StringBuilder();
     topology
         .shards()
-        .forEach(
-            shard ->
-                masters.append(
-                    String.format(
-                        Locale.ROOT,
-                        " %s %s@%d",
-                        shard.name(),
-                        shard.masterCopy().endpoint(),
-                        shard.epoch())));
+        .forEach(shard ->
+            masters.append(
+                String.format(
+                    Locale.ROOT,
+                    " %s %s@%d",
+                    shard.name(),
+                    shard.masterCopy().endpoint(),
+                    shard.epoch())));
     LOG.info("topology {}:{}", topology.version(), masters);
   }
 

@@ -111,33 +111,32 @@ final class SentinelGuardian {
     SentinelGuardian guardian =
         new SentinelGuardian(
             settings, config, loop, transport, ready, wire, sentinels, routes, defaultUser);
-    return Behaviors.setup(
-        context -> {
-          ActorSystem<?> system = context.getSystem();
-          ActorRef<ToSentinel> sentinel =
-              context.spawn(
-                  SentinelActor.create(
-                      config,
-                      RandomGenerator.getDefault(),
-                      MonotonicClock::nowMs,
-                      self -> guardian.world(system, self)),
-                  ControlPlane.SENTINEL_ACTOR,
-                  // Runs on the control transport's thread, so health checks need no thread hop.
-                  DispatcherSelector.fromConfig(LoopDispatchers.name(0)));
-          context.watch(sentinel);
-          system.getWhenTerminated().thenRun(wire::close);
-          wire.receive(
-              Role.SENTINEL,
-              message -> {
-                if (message instanceof ToSentinel toSentinel) {
-                  guardian.recordService(toSentinel);
-                  sentinel.tell(toSentinel);
-                }
-              });
-          return Behaviors.receive(Void.class)
-              .onSignal(Terminated.class, terminated -> guardian.sentinelEnded(system))
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      ActorSystem<?> system = context.getSystem();
+      ActorRef<ToSentinel> sentinel =
+          context.spawn(
+              SentinelActor.create(
+                  config,
+                  RandomGenerator.getDefault(),
+                  MonotonicClock::nowMs,
+                  self -> guardian.world(system, self)),
+              ControlPlane.SENTINEL_ACTOR,
+              // Runs on the control transport's thread, so health checks need no thread hop.
+              DispatcherSelector.fromConfig(LoopDispatchers.name(0)));
+      context.watch(sentinel);
+      system.getWhenTerminated().thenRun(wire::close);
+      wire.receive(
+          Role.SENTINEL,
+          message -> {
+            if (message instanceof ToSentinel toSentinel) {
+              guardian.recordService(toSentinel);
+              sentinel.tell(toSentinel);
+            }
+          });
+      return Behaviors.receive(Void.class)
+          .onSignal(Terminated.class, terminated -> guardian.sentinelEnded(system))
+          .build();
+    });
   }
 
   private void recordService(ToSentinel message) {
@@ -204,20 +203,18 @@ final class SentinelGuardian {
           backups.onTopology(topology);
         };
     recovery.thenAccept(state -> topologies.accept(state.committed()));
-    recovery.whenComplete(
-        (state, failure) -> {
-          wire.settings()
-              .subscribe(
-                  texts -> {
-                    Map<String, String> all = new HashMap<>(settings.backupDefaults());
-                    all.putAll(texts);
-                    sentinel.tell(new SentinelActor.Settings(all));
-                  });
-          backups.start(
-              () -> SentinelRoutes.look(control, views -> views),
-              change -> sentinel.tell(new SentinelActor.ChangeSite(change)));
-          open(system, port, state, failure);
-        });
+    recovery.whenComplete((state, failure) -> {
+      wire.settings()
+          .subscribe(texts -> {
+            Map<String, String> all = new HashMap<>(settings.backupDefaults());
+            all.putAll(texts);
+            sentinel.tell(new SentinelActor.Settings(all));
+          });
+      backups.start(
+          () -> SentinelRoutes.look(control, views -> views),
+          change -> sentinel.tell(new SentinelActor.ChangeSite(change)));
+      open(system, port, state, failure);
+    });
     return new SentinelEffectsAdapter(
         membership,
         wire,
@@ -248,13 +245,12 @@ final class SentinelGuardian {
               history.record(List.of(HistoryEntry.ofIncident(Incident.decode(text), hasArchive)));
               return CompletableFuture.completedFuture("");
             });
-    history.start(
-        () ->
-            sentinels.voters().stream()
-                .filter(it -> !it.equals(config.control()))
-                .<HistoryAdapter.Peer>map(
-                    peer -> (subject, text) -> wire.queries().ask(peer, subject, text))
-                .toList());
+    history.start(() ->
+        sentinels.voters().stream()
+            .filter(it -> !it.equals(config.control()))
+            .<HistoryAdapter.Peer>map(
+                peer -> (subject, text) -> wire.queries().ask(peer, subject, text))
+            .toList());
     // The process exits as soon as the actor system has terminated.
     CoordinatedShutdown.get(system)
         .addTask(

@@ -56,7 +56,8 @@ public final class SentinelMain {
         Runs a sentinel, which monitors the shards of a database and fails over their masters.
         FILE must set name, control-port, sentinels and dir. See docs/reference/DIRECTIVES.md for
         all directives. If FILE is a Redis sentinel.conf, the sentinel monitors the Redis masters
-        listed in it.""");
+        listed in it.\
+        """);
   }
 
   private static ActorSystem<?> start(List<String> arguments) throws ConfigException, IOException {

@@ -105,13 +105,12 @@ public final class SentinelProcess {
     wire.settings().join(() -> wire.recipients(sentinels), LwwStore.in(directory.file("settings")));
     WebUsers users = WebUsers.withPassword(settings.get(LoginDirectives.REQUIREPASS));
     wire.users()
-        .subscribe(
-            rules -> {
-              // Skip the default user, which DefaultUserSource keeps up to date.
-              Map<String, String> others = new HashMap<>(rules);
-              others.remove(User.DEFAULT);
-              users.applyRemoteChanges(others);
-            });
+        .subscribe(rules -> {
+          // Skip the default user, which DefaultUserSource keeps up to date.
+          Map<String, String> others = new HashMap<>(rules);
+          others.remove(User.DEFAULT);
+          users.applyRemoteChanges(others);
+        });
     defaultUser.connect(users);
     EventLoop api = loops.next();
     WebRoutes routes =

@@ -52,10 +52,8 @@ final class SentinelRoutes {
                 isStopping,
                 () ->
                     look(control, SentinelMetrics::problemReasons)
-                        .thenApply(
-                            own ->
-                                Stream.concat(own.stream(), reachability.get().stream())
-                                    .toList())));
+                        .thenApply(own ->
+                            Stream.concat(own.stream(), reachability.get().stream()).toList())));
   }
 
   /** Queries a snapshot. Dependent stages do not run on the API's event loop. */

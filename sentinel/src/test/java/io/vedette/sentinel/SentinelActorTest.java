@@ -230,12 +230,11 @@ class SentinelActorTest {
     RequestVote last = new RequestVote(PEER, 6, TopologyVersion.NONE, List.of());
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              sentinel.tell(last);
-              return world.effects.contains(
-                  new Effect.Send(Role.SENTINEL, PEER, new Vote(CONTROL, 6, true, 6, List.of())));
-            });
+        .until(() -> {
+          sentinel.tell(last);
+          return world.effects.contains(
+              new Effect.Send(Role.SENTINEL, PEER, new Vote(CONTROL, 6, true, 6, List.of())));
+        });
   }
 
   @Test

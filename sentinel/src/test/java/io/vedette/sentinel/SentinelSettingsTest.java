@@ -21,15 +21,15 @@ class SentinelSettingsTest {
         Files.writeString(
             directory.resolve("sentinel.conf"),
             """
-        name sentinel-1
-        dir data
-        bind ::1
-        control-port 7200
-        sentinels [::1]:7200
-        quorum 1
-        sentinel announce-ip 192.0.2.1
-        sentinel announce-port 30000
-        """);
+            name sentinel-1
+            dir data
+            bind ::1
+            control-port 7200
+            sentinels [::1]:7200
+            quorum 1
+            sentinel announce-ip 192.0.2.1
+            sentinel announce-port 30000
+            """);
     SentinelConfig config =
         SentinelSettings.parse(List.of(file.toString())).core("a".repeat(40), 1, 1);
     assertThat(config.external()).isEqualTo(new ExternalAddress("192.0.2.1", 30_000, 0));

@@ -115,14 +115,13 @@ public final class MasterDrillCommand implements Callable<Integer> {
         Arrays.stream(MasterFault.values())
             .filter(one -> one.command().equals(fault))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new ClusterException(
-                        "unknown drill '"
-                            + fault
-                            + "'; choose from "
-                            + String.join(", ", new Faults())
-                            + ", chaos, restore, lose-site"));
+            .orElseThrow(() ->
+                new ClusterException(
+                    "unknown drill '"
+                        + fault
+                        + "'; choose from "
+                        + String.join(", ", new Faults())
+                        + ", chaos, restore, lose-site"));
     DrillOptions options = new DrillOptions(wanted, shard, rate, seconds, confirm);
     output.requireWritable();
     if (wanted.isPowerLoss()) {

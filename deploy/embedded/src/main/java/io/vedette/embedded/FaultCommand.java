@@ -78,10 +78,8 @@ public final class FaultCommand implements Callable<Integer> {
         actions.stream()
             .filter(it -> it.toString().equals(action))
             .findAny()
-            .orElseThrow(
-                () ->
-                    new ClusterException(
-                        "unknown action '" + action + "'; choose from " + actions));
+            .orElseThrow(() ->
+                new ClusterException("unknown action '" + action + "'; choose from " + actions));
     try {
       System.out.println(post(chosen));
       return 0;

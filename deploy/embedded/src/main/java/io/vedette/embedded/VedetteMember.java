@@ -182,18 +182,17 @@ public final class VedetteMember {
     List<String> line = new ArrayList<>();
     line.addAll(List.of("--config", layout.configFile(cluster.directory()).toString()));
     line.addAll(arguments);
-    return run.submit(
-        () -> {
-          if (LoggerFactory.getILoggerFactory().getClass().getName().startsWith(LOGBACK)) {
-            MemberLog.open(layout.logFile(cluster.directory()));
-          }
-          switch (layout.role()) {
-            case NODE -> NodeProcess.start(line);
-            case PROXY -> ProxyProcess.start(line);
-            case SENTINEL -> SentinelProcess.start(line.subList(1, line.size()));
-          }
-          return null;
-        });
+    return run.submit(() -> {
+      if (LoggerFactory.getILoggerFactory().getClass().getName().startsWith(LOGBACK)) {
+        MemberLog.open(layout.logFile(cluster.directory()));
+      }
+      switch (layout.role()) {
+        case NODE -> NodeProcess.start(line);
+        case PROXY -> ProxyProcess.start(line);
+        case SENTINEL -> SentinelProcess.start(line.subList(1, line.size()));
+      }
+      return null;
+    });
   }
 
   /** Crashes all members at once, so that none of them reacts to the loss of another. */

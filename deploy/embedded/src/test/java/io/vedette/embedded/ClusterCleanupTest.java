@@ -45,17 +45,16 @@ class ClusterCleanupTest {
     }
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () -> {
-              System.gc();
-              assertThat(Thread.getAllStackTraces().keySet())
-                  .filteredOn(thread -> !threads.contains(thread))
-                  .map(Thread::getName)
-                  .filteredOn(name -> !name.matches(SHARED_THREADS))
-                  .isEmpty();
-              assertThat(openFiles()).isLessThanOrEqualTo(files);
-              assertThat(closed).allMatch(it -> it.refersTo(null));
-            });
+        .untilAsserted(() -> {
+          System.gc();
+          assertThat(Thread.getAllStackTraces().keySet())
+              .filteredOn(thread -> !threads.contains(thread))
+              .map(Thread::getName)
+              .filteredOn(name -> !name.matches(SHARED_THREADS))
+              .isEmpty();
+          assertThat(openFiles()).isLessThanOrEqualTo(files);
+          assertThat(closed).allMatch(it -> it.refersTo(null));
+        });
   }
 
   private static List<WeakReference<Object>> runCluster() {

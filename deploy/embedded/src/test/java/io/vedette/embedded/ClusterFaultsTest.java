@@ -123,48 +123,44 @@ class ClusterFaultsTest {
 
   @Test
   void anIsolatedMasterIsReplacedAndRejoinsAfterHealing() {
-    checkClientsDuring(
-        () -> {
-          VedetteMember master = isolateMasterUntilReplaced();
-          assertThatThrownBy(cluster::awaitReady)
-              .hasMessage(master + " is isolated; heal it first");
-          master.heal();
-          cluster.awaitReady();
-        });
+    checkClientsDuring(() -> {
+      VedetteMember master = isolateMasterUntilReplaced();
+      assertThatThrownBy(cluster::awaitReady).hasMessage(master + " is isolated; heal it first");
+      master.heal();
+      cluster.awaitReady();
+    });
   }
 
   @Test
   void anIsolatedMasterAndSentinelRestartWithoutTheirFaults() {
-    checkClientsDuring(
-        () -> {
-          VedetteMember sentinel = cluster.member("sentinel-2");
-          sentinel.isolate();
-          VedetteMember master = cluster.masterOf(KEY);
-          master.isolate();
-          master.crash();
-          assertThat(cluster.masterOf(KEY)).isNotSameAs(master);
-          master.restart();
-          sentinel.restart();
-          cluster.awaitReady();
-        });
+    checkClientsDuring(() -> {
+      VedetteMember sentinel = cluster.member("sentinel-2");
+      sentinel.isolate();
+      VedetteMember master = cluster.masterOf(KEY);
+      master.isolate();
+      master.crash();
+      assertThat(cluster.masterOf(KEY)).isNotSameAs(master);
+      master.restart();
+      sentinel.restart();
+      cluster.awaitReady();
+    });
   }
 
   @Test
   void aDelayedMasterAnswersLateAndFailsOver() {
-    checkClientsDuring(
-        () -> {
-          VedetteMember master = cluster.masterOf(KEY);
-          master.delay(DELAY);
-          try (Jedis client = client(cluster.proxy())) {
-            long startNs = System.nanoTime();
-            client.set("{a}late", "kept");
-            assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isGreaterThan(DELAY);
-            master.crash();
-            assertThat(client.get("{a}late")).isEqualTo("kept");
-          }
-          master.restart();
-          cluster.awaitReady();
-        });
+    checkClientsDuring(() -> {
+      VedetteMember master = cluster.masterOf(KEY);
+      master.delay(DELAY);
+      try (Jedis client = client(cluster.proxy())) {
+        long startNs = System.nanoTime();
+        client.set("{a}late", "kept");
+        assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isGreaterThan(DELAY);
+        master.crash();
+        assertThat(client.get("{a}late")).isEqualTo("kept");
+      }
+      master.restart();
+      cluster.awaitReady();
+    });
   }
 
   @Test

@@ -21,11 +21,10 @@ final class RegressionSeeds {
   static LongStream ofCallingTest() {
     Set<String> callers =
         StackWalker.getInstance()
-            .walk(
-                frames ->
-                    frames
-                        .map(frame -> frame.getClassName().replaceAll(".*\\.|\\$.*", ""))
-                        .collect(Collectors.toSet()));
+            .walk(frames ->
+                frames
+                    .map(frame -> frame.getClassName().replaceAll(".*\\.|\\$.*", ""))
+                    .collect(Collectors.toSet()));
     return ENTRIES.stream()
         .filter(entry -> callers.contains(entry.testClass()))
         .mapToLong(Entry::seed);

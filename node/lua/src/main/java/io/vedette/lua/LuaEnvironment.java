@@ -94,13 +94,12 @@ public final class LuaEnvironment {
     LuaTable metatable = new LuaTable();
     metatable.set(
         "__index",
-        new JavaFunction(
-            arguments -> {
-              throw LuaError.here(
-                  "Script attempted to access nonexistent global variable '"
-                      + LuaNumber.text(arguments[1])
-                      + "'");
-            }));
+        new JavaFunction(arguments -> {
+          throw LuaError.here(
+              "Script attempted to access nonexistent global variable '"
+                  + LuaNumber.text(arguments[1])
+                  + "'");
+        }));
     globals.setMetatable(metatable);
     protect(globals);
     protect(stringMetatable);

@@ -28,12 +28,11 @@ class LimitsTest {
   void theHostCanKillAnEndlessScript(String script) {
     int[] intervals = {0};
     TestEnvironment lua =
-        new TestEnvironment(
-            () -> {
-              if (++intervals[0] == 3) {
-                throw new Killed();
-              }
-            });
+        new TestEnvironment(() -> {
+          if (++intervals[0] == 3) {
+            throw new Killed();
+          }
+        });
     assertThatThrownBy(() -> lua.run(script)).isInstanceOf(Killed.class);
     assertThat(lua.text("return 'alive'")).isEqualTo("alive");
   }

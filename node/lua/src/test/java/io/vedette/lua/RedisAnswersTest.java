@@ -47,11 +47,10 @@ class RedisAnswersTest {
     List<String> lines = read(file);
     assertThat(lines).hasSizeGreaterThan(50);
     assertThat(lines)
-        .allSatisfy(
-            line -> {
-              String script = line.substring(0, line.indexOf(MARK));
-              assertThat(script + MARK + answer(lua, script, interprets)).isEqualTo(line);
-            });
+        .allSatisfy(line -> {
+          String script = line.substring(0, line.indexOf(MARK));
+          assertThat(script + MARK + answer(lua, script, interprets)).isEqualTo(line);
+        });
   }
 
   private static List<String> read(String file) {

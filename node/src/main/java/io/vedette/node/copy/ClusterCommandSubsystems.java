@@ -77,11 +77,10 @@ final class ClusterCommandSubsystems {
             role.slots.migrationState(),
             internal,
             data.replication.snapshots()::isTaken);
-    control.onTopology(
-        topology -> {
-          path.script.onTopology(topology);
-          cuts.onTopology(topology);
-          transactions.onTopology(topology);
-        });
+    control.onTopology(topology -> {
+      path.script.onTopology(topology);
+      cuts.onTopology(topology);
+      transactions.onTopology(topology);
+    });
   }
 }

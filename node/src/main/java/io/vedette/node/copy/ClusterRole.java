@@ -104,13 +104,12 @@ final class ClusterRole implements RoleSubsystems {
     data.recovery.setGuard(guard);
     data.recovery.setDamageHandler(damagedFiles::onDamage);
     data.replication.snapshots().setShardOrigin(guard::origin);
-    control.setTopologyGuard(
-        topology ->
-            guard.admit(topology)
-                && topology
-                    .shard(membership.shard())
-                    .map(shard -> damagedFiles.admit(shard, node.name(), node.incarnation()))
-                    .orElse(true));
+    control.setTopologyGuard(topology ->
+        guard.admit(topology)
+            && topology
+                .shard(membership.shard())
+                .map(shard -> damagedFiles.admit(shard, node.name(), node.incarnation()))
+                .orElse(true));
   }
 
   private int replicaCount() {

@@ -87,11 +87,8 @@ public final class DatabaseConfigCommand implements Subsystem {
 
   private static String canonicalName(String name) {
     return DatabaseSettings.nameOf(name)
-        .orElseThrow(
-            () ->
-                new CommandError(
-                    "ERR '"
-                        + name
-                        + "' is not a database-wide setting; set it on each shard copy"));
+        .orElseThrow(() ->
+            new CommandError(
+                "ERR '" + name + "' is not a database-wide setting; set it on each shard copy"));
   }
 }

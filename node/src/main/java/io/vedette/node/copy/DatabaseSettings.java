@@ -83,14 +83,13 @@ public final class DatabaseSettings {
       Map<String, String> settings, Map<String, Long> removalCounts) {
     Set<String> removed = new TreeSet<>(removalCounts.keySet());
     removed.removeIf(name -> removalCounts.get(name).equals(knownRemovalCounts.get(name)));
-    settings.forEach(
-        (name, value) -> {
-          if (!OF_SENTINELS.contains(name)
-              && !BackupQueries.isSetting(name)
-              && (removed.contains(name) || !value.equals(known.get(name)))) {
-            take(name, value);
-          }
-        });
+    settings.forEach((name, value) -> {
+      if (!OF_SENTINELS.contains(name)
+          && !BackupQueries.isSetting(name)
+          && (removed.contains(name) || !value.equals(known.get(name)))) {
+        take(name, value);
+      }
+    });
     removed.stream().filter(name -> !settings.containsKey(name)).forEach(this::revert);
     known = Map.copyOf(settings);
     knownRemovalCounts = Map.copyOf(removalCounts);

@@ -133,11 +133,8 @@ final class NewerDirectives {
 
   private static Directive<String> only(String name, String value, String reason) {
     return text(name, value, reason)
-        .unless(
-            given ->
-                given.equalsIgnoreCase(value)
-                    ? null
-                    : "only '" + value + "' is supported: " + reason);
+        .unless(given ->
+            given.equalsIgnoreCase(value) ? null : "only '" + value + "' is supported: " + reason);
   }
 
   private static Directive<Boolean> yesNo(String name, boolean byDefault, String reason) {

@@ -74,11 +74,10 @@ final class NoOpDirectives {
             "lists are not compressed in memory; this does not affect replies"),
         choice("sanitize-dump-payload", Sanitizing.NO, "every payload is always fully validated"),
         text("locale-collate", "", "SORT ALPHA always compares bytes, as in the C locale")
-            .unless(
-                name ->
-                    name.isEmpty() || name.equals("C") || name.equals("POSIX")
-                        ? null
-                        : "SORT ALPHA always compares bytes; leave this directive empty"));
+            .unless(name ->
+                name.isEmpty() || name.equals("C") || name.equals("POSIX")
+                    ? null
+                    : "SORT ALPHA always compares bytes; leave this directive empty"));
   }
 
   private static List<Directive<?>> replication() {

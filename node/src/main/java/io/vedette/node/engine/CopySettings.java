@@ -45,10 +45,9 @@ public record CopySettings(ConfigSet config, Executor thread) {
     return new CopySettings(
         config,
         task ->
-            thread.execute(
-                () -> {
-                  task.run();
-                  action.run();
-                }));
+            thread.execute(() -> {
+              task.run();
+              action.run();
+            }));
   }
 }

@@ -15,15 +15,14 @@ public record ProcessMemory(
     ProcessMemoryLimit limit = ProcessMemoryLimit.ofThisProcess(heap);
     PageMemory.setGrowthCheck(limit::onOffHeapGrown);
     MemoryLedger.ofProcess()
-        .setLimit(
-            bytes -> {
-              boolean fits = limit.checkGrowth(bytes);
-              if (!fits) {
-                // Garbage may take the room, and a process whose clients wait collects none.
-                heap.requestUrgentCollection();
-              }
-              return fits;
-            });
+        .setLimit(bytes -> {
+          boolean fits = limit.checkGrowth(bytes);
+          if (!fits) {
+            // Garbage may take the room, and a process whose clients wait collects none.
+            heap.requestUrgentCollection();
+          }
+          return fits;
+        });
     Runtime runtime = Runtime.getRuntime();
     MemoryLedger.ofProcess().setHeapRoom(() -> runtime.maxMemory() - runtime.totalMemory());
     return new ProcessMemory(heap.estimate(), HeapBudget.ofThisProcess(heap), limit, heap);

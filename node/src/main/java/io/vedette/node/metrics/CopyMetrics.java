@@ -113,13 +113,12 @@ public final class CopyMetrics {
           database);
     }
     copy.errors()
-        .forEach(
-            (code, count) ->
-                out.counter(
-                    "redis_errors_total",
-                    "Error replies, by error prefix",
-                    count,
-                    labels(copy, "err", code)));
+        .forEach((code, count) ->
+            out.counter(
+                "redis_errors_total",
+                "Error replies, by error prefix",
+                count,
+                labels(copy, "err", code)));
     commands(copy);
     background(copy);
   }
@@ -141,13 +140,12 @@ public final class CopyMetrics {
 
   private void hotKeys(
       CopyStatsSnapshot copy, String name, String measure, Map<String, Long> keys, double scale) {
-    keys.forEach(
-        (key, value) ->
-            out.gauge(
-                name,
-                measure + " of a key since HOTKEYS START",
-                value * scale,
-                labels(copy, "key", ConfigTokenizer.quoteIfNeeded(key))));
+    keys.forEach((key, value) ->
+        out.gauge(
+            name,
+            measure + " of a key since HOTKEYS START",
+            value * scale,
+            labels(copy, "key", ConfigTokenizer.quoteIfNeeded(key))));
   }
 
   private void status(String name, String help, CopyStatsSnapshot copy, String[] labels) {

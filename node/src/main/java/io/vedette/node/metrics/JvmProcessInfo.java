@@ -89,14 +89,13 @@ public final class JvmProcessInfo implements ProcessInfo {
       Thread.ofPlatform()
           .daemon()
           .name("vedette-purge")
-          .start(
-              () -> {
-                try {
-                  System.gc();
-                } finally {
-                  collecting.set(false);
-                }
-              });
+          .start(() -> {
+            try {
+              System.gc();
+            } finally {
+              collecting.set(false);
+            }
+          });
     }
   }
 

@@ -99,13 +99,12 @@ public final class GracefulShutdown implements ShutdownCoordinator {
    */
   void installHooks(Function<String, ShutdownRequest> onSignal, Runnable last) {
     MemberContext member = MemberContext.current();
-    member.addShutdownHook(
-        () -> {
-          retireAll();
-          last.run();
-          cleanup.run();
-          member.halt(0);
-        });
+    member.addShutdownHook(() -> {
+      retireAll();
+      last.run();
+      cleanup.run();
+      member.halt(0);
+    });
     member.onSignal(name -> signalled(name, onSignal.apply(name)));
   }
 

@@ -190,22 +190,20 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
       StoredTopology stored,
       EndpointDirectory directory,
       Consumer<Topology> topologyListener) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers ->
-                    new NodeActor(
-                        context,
-                        timers,
-                        identity,
-                        sentinels,
-                        connectedPeers,
-                        outbox,
-                        starter,
-                        membershipPolicy,
-                        stored,
-                        directory,
-                        topologyListener)));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers ->
+            new NodeActor(
+                context,
+                timers,
+                identity,
+                sentinels,
+                connectedPeers,
+                outbox,
+                starter,
+                membershipPolicy,
+                stored,
+                directory,
+                topologyListener)));
   }
 
   @Override

@@ -70,12 +70,11 @@ public final class NodeDirectives {
             "unixsocket",
             "unixsocketgroup",
             "unixsocketperm")
-        .map(
-            name ->
-                Directive.texts(name)
-                    .onlyInFiles()
-                    .lenientInFiles()
-                    .unless(_ -> "applies only to a standalone server"));
+        .map(name ->
+            Directive.texts(name)
+                .onlyInFiles()
+                .lenientInFiles()
+                .unless(_ -> "applies only to a standalone server"));
   }
 
   private static List<Directive<?>> supported() {

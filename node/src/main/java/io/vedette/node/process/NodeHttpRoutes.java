@@ -107,15 +107,13 @@ public final class NodeHttpRoutes {
             WebRoutes.Audience.READERS,
             request ->
                 web.stats()
-                    .thenApply(
-                        copies ->
-                            CopyMetrics.of(
-                                copies, CopySubsystems.metrics(), Dashboard.maySeeKeys(request)))
-                    .thenCompose(
-                        metrics ->
-                            proxy
-                                .map(inside -> inside.reportStats(metrics))
-                                .orElse(CompletableFuture.completedFuture(metrics)))
+                    .thenApply(copies ->
+                        CopyMetrics.of(
+                            copies, CopySubsystems.metrics(), Dashboard.maySeeKeys(request)))
+                    .thenCompose(metrics ->
+                        proxy
+                            .map(inside -> inside.reportStats(metrics))
+                            .orElse(CompletableFuture.completedFuture(metrics)))
                     .thenApply(MetricSet::answer));
     WebPort.open(config, bind, port == 0 ? Tls.Entry.TLS : Tls.Entry.EITHER, users, web.routes);
     return web;
@@ -217,16 +215,15 @@ public final class NodeHttpRoutes {
   /** Collects the current statistics of each copy. */
   CompletableFuture<List<CopyStatsSnapshot>> stats() {
     List<CompletableFuture<CopyStatsSnapshot>> asked = new ArrayList<>();
-    copies.forEach(
-        (shard, copy) ->
-            asked.add(
-                CompletableFuture.supplyAsync(
-                    () -> {
-                      CopyStatsSnapshot stats = new CopyStatsSnapshot(shard);
-                      copy.statsReporter().accept(stats);
-                      return stats;
-                    },
-                    copy.thread())));
+    copies.forEach((shard, copy) ->
+        asked.add(
+            CompletableFuture.supplyAsync(
+                () -> {
+                  CopyStatsSnapshot stats = new CopyStatsSnapshot(shard);
+                  copy.statsReporter().accept(stats);
+                  return stats;
+                },
+                copy.thread())));
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
         .thenApply(_ -> disk.addForecast(asked.stream().map(CompletableFuture::join).toList()));
   }

@@ -221,11 +221,10 @@ public final class NodeProcess {
     controlTransport.settings().join(() -> controlTransport.recipients(sentinels), kept);
     controlTransport
         .settings()
-        .subscribe(
-            texts -> {
-              settings.applySettings(texts, controlTransport.settings().removalCounts());
-              known.complete(null);
-            });
+        .subscribe(texts -> {
+          settings.applySettings(texts, controlTransport.settings().removalCounts());
+          known.complete(null);
+        });
     known.join();
   }
 
@@ -304,95 +303,87 @@ public final class NodeProcess {
       ControlTransport controlTransport,
       PeerAuthentication peerAuthentication) {
     MemberContext member = MemberContext.current();
-    return Behaviors.setup(
-        context -> {
-          context.getSystem().getWhenTerminated().thenRun(controlTransport::close);
-          HeartbeatResponders outbox =
-              new HeartbeatResponders(
-                  (sentinel, message) -> controlTransport.send(Role.SENTINEL, sentinel, message));
-          EndpointDirectory directory = new EndpointDirectory(identity.name(), host.config());
-          NodeActor.CopyStarter starter =
-              (parent, shard, index, role) -> {
-                SharedHashSeed.apply(host.config(), role.topology(), peerAuthentication);
-                int loop = loopOf(host, index);
-                // Do not use the topology's port, which may be that of an earlier process.
-                int number = identity.copy(index).port();
-                CopyPort listener = new CopyPort(host, shard.name(), number);
-                listener.check();
-                return new HostedCopy(
-                    ShardCopyLauncher.start(
-                        host,
-                        loop,
-                        (port, copy) -> {
-                          ShardActor.begin(parent, copy, shard.name(), LoopDispatchers.name(loop));
-                          copy.tell(new CopyControlMessage.Received(role));
-                          listener.begin(port);
-                        },
-                        number,
-                        Optional.of(
-                            new CopyMembership(
-                                shard.name(),
-                                identity,
-                                sentinels.voters().size(),
-                                outbox,
-                                (peer, message) -> controlTransport.send(Role.NODE, peer, message),
-                                controlTransport.users(),
-                                peerAuthentication,
-                                directory,
-                                role.topology()
-                                    .sentinels()
-                                    .createdRedisVersion()
-                                    .orElse(RedisVersion.LEGACY))),
-                        () -> {},
-                        () -> {}),
-                    listener);
-              };
-          DefaultFsyncPolicy fsyncPolicy = new DefaultFsyncPolicy(host.config());
-          ActorRef<NodeActor.Command> node =
-              context.spawn(
-                  NodeActor.create(
-                      identity,
-                      sentinels,
-                      controlTransport::openPeers,
-                      outbox,
-                      starter,
-                      membershipPolicy(identity, host.gracefulShutdown(), controlTransport),
-                      stored,
-                      directory,
-                      topology -> {
-                        SafeDefaults.apply(host.config(), topology.sentinels());
-                        controlTransport.setDatabaseId(topology.databaseId());
-                        host.web().onTopology(topology);
-                        fsyncPolicy.onFeatureLevel(topology.featureLevel());
-                      }),
-                  Role.NODE.actorName());
-          context.watch(node);
-          controlTransport.receive(Role.NODE, NodeActor.receiver(node, outbox));
-          Scheduler scheduler = context.getSystem().scheduler();
-          host.gracefulShutdown()
-              .setHandover(
-                  mayGo ->
-                      NodeActor.requestNodeHandover(
-                              node,
-                              TimeUnit.SECONDS.toMillis(
-                                  host.config().get(ShutdownDirectives.SHUTDOWN_TIMEOUT)),
-                              scheduler)
-                          .whenComplete((_, _) -> mayGo.run()));
-          proxy.ifPresent(
-              open ->
-                  controlTransport.receive(
-                      Role.PROXY,
-                      ProxyActor.receiver(
-                          context.spawn(
-                              ProxyActor.create(
-                                  open.config(),
-                                  open.port(),
-                                  identity.incarnation(),
-                                  controlTransport),
-                              Role.PROXY.actorName()))));
-          return Behaviors.receive(Void.class)
-              .onSignal(Terminated.class, _ -> fail(member))
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      context.getSystem().getWhenTerminated().thenRun(controlTransport::close);
+      HeartbeatResponders outbox =
+          new HeartbeatResponders(
+              (sentinel, message) -> controlTransport.send(Role.SENTINEL, sentinel, message));
+      EndpointDirectory directory = new EndpointDirectory(identity.name(), host.config());
+      NodeActor.CopyStarter starter =
+          (parent, shard, index, role) -> {
+            SharedHashSeed.apply(host.config(), role.topology(), peerAuthentication);
+            int loop = loopOf(host, index);
+            // Do not use the topology's port, which may be that of an earlier process.
+            int number = identity.copy(index).port();
+            CopyPort listener = new CopyPort(host, shard.name(), number);
+            listener.check();
+            return new HostedCopy(
+                ShardCopyLauncher.start(
+                    host,
+                    loop,
+                    (port, copy) -> {
+                      ShardActor.begin(parent, copy, shard.name(), LoopDispatchers.name(loop));
+                      copy.tell(new CopyControlMessage.Received(role));
+                      listener.begin(port);
+                    },
+                    number,
+                    Optional.of(
+                        new CopyMembership(
+                            shard.name(),
+                            identity,
+                            sentinels.voters().size(),
+                            outbox,
+                            (peer, message) -> controlTransport.send(Role.NODE, peer, message),
+                            controlTransport.users(),
+                            peerAuthentication,
+                            directory,
+                            role.topology()
+                                .sentinels()
+                                .createdRedisVersion()
+                                .orElse(RedisVersion.LEGACY))),
+                    () -> {},
+                    () -> {}),
+                listener);
+          };
+      DefaultFsyncPolicy fsyncPolicy = new DefaultFsyncPolicy(host.config());
+      ActorRef<NodeActor.Command> node =
+          context.spawn(
+              NodeActor.create(
+                  identity,
+                  sentinels,
+                  controlTransport::openPeers,
+                  outbox,
+                  starter,
+                  membershipPolicy(identity, host.gracefulShutdown(), controlTransport),
+                  stored,
+                  directory,
+                  topology -> {
+                    SafeDefaults.apply(host.config(), topology.sentinels());
+                    controlTransport.setDatabaseId(topology.databaseId());
+                    host.web().onTopology(topology);
+                    fsyncPolicy.onFeatureLevel(topology.featureLevel());
+                  }),
+              Role.NODE.actorName());
+      context.watch(node);
+      controlTransport.receive(Role.NODE, NodeActor.receiver(node, outbox));
+      Scheduler scheduler = context.getSystem().scheduler();
+      host.gracefulShutdown()
+          .setHandover(mayGo ->
+              NodeActor.requestNodeHandover(
+                      node,
+                      TimeUnit.SECONDS.toMillis(
+                          host.config().get(ShutdownDirectives.SHUTDOWN_TIMEOUT)),
+                      scheduler)
+                  .whenComplete((_, _) -> mayGo.run()));
+      proxy.ifPresent(open ->
+          controlTransport.receive(
+              Role.PROXY,
+              ProxyActor.receiver(
+                  context.spawn(
+                      ProxyActor.create(
+                          open.config(), open.port(), identity.incarnation(), controlTransport),
+                      Role.PROXY.actorName()))));
+      return Behaviors.receive(Void.class).onSignal(Terminated.class, _ -> fail(member)).build();
+    });
   }
 }

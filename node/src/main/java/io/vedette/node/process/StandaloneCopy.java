@@ -101,11 +101,10 @@ public final class StandaloneCopy {
       Config config = akkaConfig(dispatchers, akka);
       actors.complete(
           ActorSystem.create(
-              Behaviors.setup(
-                  context -> {
-                    ShardActor.begin(context, copy.join(), "shard", LoopDispatchers.name(0));
-                    return Behaviors.empty();
-                  }),
+              Behaviors.setup(context -> {
+                ShardActor.begin(context, copy.join(), "shard", LoopDispatchers.name(0));
+                return Behaviors.empty();
+              }),
               ControlPlane.SYSTEM_NAME,
               BootstrapAdapter.setup(config).and(dispatchers)));
     } catch (RuntimeException | Error e) {

@@ -222,15 +222,11 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
     Config config = StandaloneCopy.akkaConfig(dispatchers, StandaloneCopy.QUIET);
     actors =
         ActorSystem.create(
-            Behaviors.receive(
-                (context, copy) -> {
-                  ShardActor.begin(
-                      context,
-                      copy,
-                      "copy-" + context.getChildren().size(),
-                      LoopDispatchers.name(0));
-                  return Behaviors.same();
-                }),
+            Behaviors.receive((context, copy) -> {
+              ShardActor.begin(
+                  context, copy, "copy-" + context.getChildren().size(), LoopDispatchers.name(0));
+              return Behaviors.same();
+            }),
             WarmUpThreads.NAME,
             BootstrapAdapter.setup(config).and(dispatchers));
   }
@@ -345,11 +341,10 @@ final class ScratchShardAdapter implements ScratchTarget, GracefulShutdown.Exit 
         actors.getWhenTerminated().toCompletableFuture().get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
       }
       // Values may hold memory outside the heap.
-      copies.query(
-          copy -> {
-            copy.context().keyspace().clear();
-            return null;
-          });
+      copies.query(copy -> {
+        copy.context().keyspace().clear();
+        return null;
+      });
     } finally {
       if (loops != null) {
         loops.shutDown(TIMEOUT_MS);

@@ -28,10 +28,8 @@ final class ScratchTopology {
   static Topology of(List<Integer> ports, long epoch) {
     List<CopyLocation> copies =
         ports.stream()
-            .map(
-                port ->
-                    new CopyLocation(
-                        nodeName(port), new Endpoint(ScratchTarget.HOST, port), CONTROL))
+            .map(port ->
+                new CopyLocation(nodeName(port), new Endpoint(ScratchTarget.HOST, port), CONTROL))
             .toList();
     Shard shard =
         new Shard(SHARD, SlotSet.even(0, 1), epoch, copies.getFirst().node(), INCARNATION, copies);

@@ -149,11 +149,10 @@ public final class WarmUp {
   }
 
   private static void stop(ScratchTarget target) throws Exception {
-    MemberContext.WARM_UP.call(
-        () -> {
-          target.stop();
-          return null;
-        });
+    MemberContext.WARM_UP.call(() -> {
+      target.stop();
+      return null;
+    });
   }
 
   private List<Supplier<ScratchTarget>> targetFactories() {

@@ -398,11 +398,10 @@ public final class ShardRig {
   }
 
   private void run(ClientInputQueue client) {
-    inTurn(
-        () -> {
-          core.run(client);
-          clients.leaveIfDone(client);
-        });
+    inTurn(() -> {
+      core.run(client);
+      clients.leaveIfDone(client);
+    });
   }
 
   /** Runs a task and then the clients that it unblocked, in the same order as the actor. */

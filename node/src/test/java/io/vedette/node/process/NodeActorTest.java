@@ -87,16 +87,14 @@ class NodeActorTest {
   private static TopologyUpdate shards(int count, long epoch) {
     List<Shard> shards =
         IntStream.range(0, count)
-            .mapToObj(
-                k ->
-                    new Shard(
-                        "shard-" + k,
-                        SlotSet.even(k, count),
-                        epoch,
-                        "node-0",
-                        1,
-                        List.of(
-                            new CopyLocation("node-0", new Endpoint("127.0.0.1", 7000), CONTROL))))
+            .mapToObj(k ->
+                new Shard(
+                    "shard-" + k,
+                    SlotSet.even(k, count),
+                    epoch,
+                    "node-0",
+                    1,
+                    List.of(new CopyLocation("node-0", new Endpoint("127.0.0.1", 7000), CONTROL))))
             .toList();
     return atLevel(new Topology(new TopologyVersion(epoch, 1), shards), FeatureLevel.SUPPORTED);
   }

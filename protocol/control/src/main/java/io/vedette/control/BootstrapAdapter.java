@@ -70,12 +70,11 @@ public final class BootstrapAdapter {
   public static void shutDownOnExit(ActorSystem<?> system) {
     MemberContext member = MemberContext.current();
     if (member.isEmbedded()) {
-      member.addShutdownHook(
-          () ->
-              CoordinatedShutdown.get(system)
-                  .runAll(CoordinatedShutdown.jvmExitReason())
-                  .toCompletableFuture()
-                  .join());
+      member.addShutdownHook(() ->
+          CoordinatedShutdown.get(system)
+              .runAll(CoordinatedShutdown.jvmExitReason())
+              .toCompletableFuture()
+              .join());
     }
   }
 }

@@ -106,12 +106,11 @@ public final class ComparedSettings {
   public static Optional<Map<String, String>> agreed(Map<String, String> replies) {
     Map<String, String> values = new TreeMap<>();
     membersByValue(replies)
-        .forEach(
-            (name, members) -> {
-              if (members.size() == 1) {
-                values.put(name, members.keySet().iterator().next());
-              }
-            });
+        .forEach((name, members) -> {
+          if (members.size() == 1) {
+            values.put(name, members.keySet().iterator().next());
+          }
+        });
     return Optional.of(values).filter(it -> it.keySet().containsAll(OF_NODE));
   }
 

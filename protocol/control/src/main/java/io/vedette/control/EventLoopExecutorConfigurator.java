@@ -28,10 +28,8 @@ public final class EventLoopExecutorConfigurator extends ExecutorServiceConfigur
             .settings()
             .setup()
             .get(LoopDispatchers.class)
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "the actor system was created without LoopDispatchers"));
+            .orElseThrow(() ->
+                new IllegalStateException("the actor system was created without LoopDispatchers"));
     loop = loops.loop(config.getInt(LOOP));
   }
 

@@ -77,9 +77,8 @@ final class MembershipActor extends AbstractOnMessageBehavior<MembershipActor.Co
   }
 
   static Behavior<Command> create(Consumer<MembershipEvent> subscriber) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(timers -> new MembershipActor(context, timers, subscriber)));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> new MembershipActor(context, timers, subscriber)));
   }
 
   @Override

@@ -206,11 +206,10 @@ public final class MembershipAdapter {
   private void startIfPermitted() {
     directory.voters().stream()
         .findFirst()
-        .map(
-            first ->
-                first.equals(wire.control())
-                    ? completedFuture(grant())
-                    : wire.queries().ask(first, PERMIT, ""))
+        .map(first ->
+            first.equals(wire.control())
+                ? completedFuture(grant())
+                : wire.queries().ask(first, PERMIT, ""))
         .orElse(completedFuture(""))
         .whenCompleteAsync(
             (answer, _) -> {

@@ -86,11 +86,10 @@ public final class ShutdownGate {
         new ShutdownGate(
             subject ->
                 sentinels.voters().stream()
-                    .map(
-                        sentinel ->
-                            sentinel.equals(self)
-                                ? queries.queryLocally(subject, self.toString())
-                                : queries.ask(sentinel, subject, self.toString()))
+                    .map(sentinel ->
+                        sentinel.equals(self)
+                            ? queries.queryLocally(subject, self.toString())
+                            : queries.ask(sentinel, subject, self.toString()))
                     .toList(),
             MonotonicClock::nowMs,
             ms -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ms)));
@@ -165,12 +164,11 @@ public final class ShutdownGate {
     }
     MemberContext member = MemberContext.current();
     CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS, Runnable::run)
-        .execute(
-            () -> {
-              if (!member.isHalted()) {
-                LOG.error("Exiting: the shutdown has exceeded {} ({} s)", DEADLINE.name(), seconds);
-                member.halt(1);
-              }
-            });
+        .execute(() -> {
+          if (!member.isHalted()) {
+            LOG.error("Exiting: the shutdown has exceeded {} ({} s)", DEADLINE.name(), seconds);
+            member.halt(1);
+          }
+        });
   }
 }

@@ -35,10 +35,9 @@ class MembershipAdapterTest {
     try (ControlTransport wire = ControlTransport.open(control, BIND, 1, open)) {
       SentinelDirectory sentinels = new SentinelDirectory(List.of(control));
       new EmbeddedContext("sentinel-1", Map.of())
-          .call(
-              () ->
-                  MembershipAdapter.join(
-                      system, wire, "sentinel-1", List.of(Role.SENTINEL), "", sentinels));
+          .call(() ->
+              MembershipAdapter.join(
+                  system, wire, "sentinel-1", List.of(Role.SENTINEL), "", sentinels));
 
       assertThat(wire.queries().queryLocally("membership", "127.0.0.1:1 7").get())
           .isEqualTo(JoinPlan.Answer.NO_ANSWER.wireText);

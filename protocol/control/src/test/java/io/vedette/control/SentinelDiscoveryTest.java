@@ -68,12 +68,11 @@ class SentinelDiscoveryTest {
   void aMemberCanReopenItsPortAtOnce() throws Exception {
     PeerAuthentication admission = admission(SECRET, "db");
     assertThatNoException()
-        .isThrownBy(
-            () -> {
-              for (int i = 0; i < 200; i++) {
-                ControlTransport.open(member, BIND, i, admission).close();
-              }
-            });
+        .isThrownBy(() -> {
+          for (int i = 0; i < 200; i++) {
+            ControlTransport.open(member, BIND, i, admission).close();
+          }
+        });
   }
 
   @Test

@@ -83,11 +83,10 @@ final class WebConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
     last = !HttpUtil.isKeepAlive(request);
     boolean isHead = request.method().equals(HttpMethod.HEAD);
     answer(context, request)
-        .exceptionally(
-            failure -> {
-              LOG.warn("HTTP request for {} failed", request.uri(), failure);
-              return WebResponse.text(500, "internal error; see the log for details");
-            })
+        .exceptionally(failure -> {
+          LOG.warn("HTTP request for {} failed", request.uri(), failure);
+          return WebResponse.text(500, "internal error; see the log for details");
+        })
         .thenAcceptAsync(answer -> send(context, answer, isHead), context.executor());
   }
 

@@ -35,12 +35,11 @@ public final class WebHealth {
       CompletableFuture<WebResponse> answer =
           Liveness.of(threads).thenApply(_ -> WebResponse.text(200, "alive"));
       BackgroundThreads.delayed(WAIT_TIMEOUT_MS)
-          .execute(
-              () -> {
-                if (watchdog.areStalledThreadsBusy()) {
-                  answer.complete(WebResponse.text(200, "alive, but busy"));
-                }
-              });
+          .execute(() -> {
+            if (watchdog.areStalledThreadsBusy()) {
+              answer.complete(WebResponse.text(200, "alive, but busy"));
+            }
+          });
       return answer;
     };
   }

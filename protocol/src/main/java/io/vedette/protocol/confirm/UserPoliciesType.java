@@ -44,15 +44,14 @@ public final class UserPoliciesType<P> implements DirectiveType<Map<String, P>> 
       P policy =
           parser
               .apply(word)
-              .orElseThrow(
-                  () ->
-                      new InvalidValueException(
-                          "invalid policy for user '"
-                              + user
-                              + "': '"
-                              + word
-                              + "' must be one of the following: "
-                              + allowedWords));
+              .orElseThrow(() ->
+                  new InvalidValueException(
+                      "invalid policy for user '"
+                          + user
+                          + "': '"
+                          + word
+                          + "' must be one of the following: "
+                          + allowedWords));
       if (policies.put(user, policy) != null) {
         throw new InvalidValueException("user '" + user + "' is listed more than once");
       }

@@ -30,12 +30,11 @@ public enum CertificateFailure {
    */
   public static Optional<String> explain(Throwable failure, String peer, String caSetting) {
     return of(failure)
-        .map(
-            it ->
-                (it == OWN_EXPIRED ? "this side" : "the " + peer)
-                    + "'s certificate "
-                    + it.text
-                    + (it == UNTRUSTED ? " (check " + caSetting + ")" : ""));
+        .map(it ->
+            (it == OWN_EXPIRED ? "this side" : "the " + peer)
+                + "'s certificate "
+                + it.text
+                + (it == UNTRUSTED ? " (check " + caSetting + ")" : ""));
   }
 
   /** The innermost cause decides, because Java wraps a date error in a path validation error. */

@@ -31,12 +31,11 @@ public final class SettingOverrides {
   public static Map<String, String> list(Map<String, String> stored, Predicate<String> isListed) {
     Map<String, String> found = new TreeMap<>(stored);
     found.keySet().removeIf(isListed.negate());
-    stored.forEach(
-        (name, value) -> {
-          if (name.startsWith(PROXY_PREFIX)) {
-            found.put(name.substring(PROXY_PREFIX.length()), value);
-          }
-        });
+    stored.forEach((name, value) -> {
+      if (name.startsWith(PROXY_PREFIX)) {
+        found.put(name.substring(PROXY_PREFIX.length()), value);
+      }
+    });
     return found;
   }
 }

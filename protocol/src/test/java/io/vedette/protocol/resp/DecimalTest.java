@@ -13,12 +13,11 @@ class DecimalTest {
             LongStream.iterate(1, n -> 2 * n).limit(64),
             LongStream.iterate(1, n -> 10 * n).limit(19))
         .flatMap(n -> LongStream.of(n - 1, n, n + 1, 1 - n, -n, -1 - n))
-        .forEach(
-            n -> {
-              byte[] text = new byte[21];
-              int end = Decimal.write(n, text, 1);
-              assertThat(new String(text, 1, end - 1, StandardCharsets.US_ASCII))
-                  .isEqualTo(Long.toString(n));
-            });
+        .forEach(n -> {
+          byte[] text = new byte[21];
+          int end = Decimal.write(n, text, 1);
+          assertThat(new String(text, 1, end - 1, StandardCharsets.US_ASCII))
+              .isEqualTo(Long.toString(n));
+        });
   }
 }

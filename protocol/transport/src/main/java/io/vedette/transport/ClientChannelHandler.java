@@ -410,14 +410,13 @@ public abstract class ClientChannelHandler extends ChannelInboundHandlerAdapter 
     boolean isCorked = tryCork();
     channel
         .writeAndFlush(channel.alloc().buffer(0))
-        .addListener(
-            _ -> {
-              if (isCorked) {
-                // A close with unread input would discard the corked reply.
-                ((SocketChannel) channel).shutdownOutput().addListener(_ -> channel.close());
-              } else {
-                channel.close();
-              }
-            });
+        .addListener(_ -> {
+          if (isCorked) {
+            // A close with unread input would discard the corked reply.
+            ((SocketChannel) channel).shutdownOutput().addListener(_ -> channel.close());
+          } else {
+            channel.close();
+          }
+        });
   }
 }

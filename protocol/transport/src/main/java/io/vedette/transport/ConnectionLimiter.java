@@ -62,10 +62,9 @@ public final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
         .channel()
         .eventLoop()
         .register(connection)
-        .addListener(
-            _ ->
-                connection
-                    .writeAndFlush(Unpooled.wrappedBuffer(TOO_MANY))
-                    .addListener(ChannelFutureListener.CLOSE));
+        .addListener(_ ->
+            connection
+                .writeAndFlush(Unpooled.wrappedBuffer(TOO_MANY))
+                .addListener(ChannelFutureListener.CLOSE));
   }
 }

@@ -52,14 +52,13 @@ abstract class ConnectionMemory {
 
               @Override
               public void onRevoked(MemoryKind revoked, long bytes) {
-                execute(
-                    () ->
-                        disconnect(
-                            "it holds "
-                                + bytes
-                                + " bytes of "
-                                + revoked.label()
-                                + ", and other clients need the memory"));
+                execute(() ->
+                    disconnect(
+                        "it holds "
+                            + bytes
+                            + " bytes of "
+                            + revoked.label()
+                            + ", and other clients need the memory"));
               }
             });
     scheduleTick();

@@ -41,14 +41,13 @@ public final class Dialer {
     }
     ChannelFuture connecting = connector.connect(call.to.host(), call.to.port());
     Channel socket = connecting.channel();
-    connecting.addListener(
-        done -> {
-          if (done.isSuccess()) {
-            transport.detectDeadPeer(socket);
-          } else {
-            loop.execute(() -> caller.onConnectFailed(String.valueOf(done.cause().getMessage())));
-          }
-        });
+    connecting.addListener(done -> {
+      if (done.isSuccess()) {
+        transport.detectDeadPeer(socket);
+      } else {
+        loop.execute(() -> caller.onConnectFailed(String.valueOf(done.cause().getMessage())));
+      }
+    });
     return () -> {
       // A channel whose creation failed has no event loop and cannot be closed.
       if (socket.isRegistered()) {

@@ -33,11 +33,10 @@ final class EventLoopThreads extends MultiThreadIoEventLoopGroup {
     return new DefaultThreadFactory(name, true) {
       @Override
       public Thread newThread(Runnable loop) {
-        return super.newThread(
-            () -> {
-              CpuAffinity.pinTo(processors);
-              member.bind(loop).run();
-            });
+        return super.newThread(() -> {
+          CpuAffinity.pinTo(processors);
+          member.bind(loop).run();
+        });
       }
     };
   }

@@ -114,11 +114,10 @@ public final class OutputMemory extends ConnectionMemory {
     connection
         .channel
         .write(Unpooled.EMPTY_BUFFER)
-        .addListener(
-            _ -> {
-              awaitsDrain = false;
-              update();
-            });
+        .addListener(_ -> {
+          awaitsDrain = false;
+          update();
+        });
   }
 
   private boolean isOpen() {

@@ -47,24 +47,21 @@ import org.slf4j.LoggerFactory;
  * {@link #startEventLoops} returns.
  */
 public enum Transport {
-  IO_URING(
-      () ->
-          new Channels(
-              IoUringServerSocketChannel.class,
-              IoUringServerDomainSocketChannel.class,
-              IoUringSocketChannel.class)),
-  EPOLL(
-      () ->
-          new Channels(
-              EpollServerSocketChannel.class,
-              EpollServerDomainSocketChannel.class,
-              EpollSocketChannel.class)),
-  NIO(
-      () ->
-          new Channels(
-              NioServerSocketChannel.class,
-              NioServerDomainSocketChannel.class,
-              NioSocketChannel.class));
+  IO_URING(() ->
+      new Channels(
+          IoUringServerSocketChannel.class,
+          IoUringServerDomainSocketChannel.class,
+          IoUringSocketChannel.class)),
+  EPOLL(() ->
+      new Channels(
+          EpollServerSocketChannel.class,
+          EpollServerDomainSocketChannel.class,
+          EpollSocketChannel.class)),
+  NIO(() ->
+      new Channels(
+          NioServerSocketChannel.class,
+          NioServerDomainSocketChannel.class,
+          NioSocketChannel.class));
 
   private record Channels(
       Class<? extends ServerChannel> server,

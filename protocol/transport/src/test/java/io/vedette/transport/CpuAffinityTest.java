@@ -35,14 +35,13 @@ class CpuAffinityTest {
     CompletableFuture<BitSet> after = new CompletableFuture<>();
     Thread thread =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  made.complete(CpuAffinity.ofCurrentThread());
-                  moved.join();
-                  there.complete(allowed());
-                  released.join();
-                  after.complete(allowed());
-                });
+            .start(() -> {
+              made.complete(CpuAffinity.ofCurrentThread());
+              moved.join();
+              there.complete(allowed());
+              released.join();
+              after.complete(allowed());
+            });
     CpuAffinity affinity = made.join();
 
     affinity.follow();

@@ -131,9 +131,8 @@ class TransportTest {
         sent.put(client, bytes);
         answers.put(client, answer);
       }
-      loops.execute(
-          () ->
-              sent.forEach((client, bytes) -> client.writeAndFlush(Unpooled.wrappedBuffer(bytes))));
+      loops.execute(() ->
+          sent.forEach((client, bytes) -> client.writeAndFlush(Unpooled.wrappedBuffer(bytes))));
       for (Channel client : sent.keySet()) {
         assertThat(answers.get(client).get(60, TimeUnit.SECONDS)).isEqualTo(sent.get(client));
       }

@@ -163,10 +163,9 @@ public final class BackupWriter {
       CompletionService<Boolean> downloads = new ExecutorCompletionService<>(threads);
       for (ShardPosition shard : cut.shards()) {
         SnapshotFetch fetch = snapshots.of(shard.shard());
-        downloads.submit(
-            () ->
-                shared.add(
-                    download(fetch, shard.shard(), shard.slots().toString(), shard.isImporting())));
+        downloads.submit(() ->
+            shared.add(
+                download(fetch, shard.shard(), shard.slots().toString(), shard.isImporting())));
       }
       try {
         for (int i = 0; i < cut.shards().size(); i++) {

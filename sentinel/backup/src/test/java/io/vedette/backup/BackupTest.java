@@ -43,17 +43,16 @@ class BackupTest {
   private static Address serverSaying(byte[] bytes) throws IOException {
     ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     Thread.ofVirtual()
-        .start(
-            () -> {
-              try (server;
-                  var client = server.accept()) {
-                client.getOutputStream().write(bytes);
-                client.shutdownOutput();
-                client.getInputStream().readAllBytes();
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+        .start(() -> {
+          try (server;
+              var client = server.accept()) {
+            client.getOutputStream().write(bytes);
+            client.shutdownOutput();
+            client.getInputStream().readAllBytes();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
     return Address.local(server.getLocalPort());
   }
 

@@ -67,26 +67,24 @@ final class RedisSentinelCommands {
     InfoReport.Facts facts = InfoReport.Facts.of(context);
     int protocol = session.protocol();
     session.defer();
-    watch.queryStats(
-        stats -> {
-          ReplyBuffer reply = new ReplyBuffer();
-          reply.protocol(protocol);
-          reply.verbatim(new InfoReport(facts, stats.section()).render(args));
-          session.wire.answer(reply.toByteArray());
-        });
+    watch.queryStats(stats -> {
+      ReplyBuffer reply = new ReplyBuffer();
+      reply.protocol(protocol);
+      reply.verbatim(new InfoReport(facts, stats.section()).render(args));
+      session.wire.answer(reply.toByteArray());
+    });
   }
 
   private void role(SentinelSession session, String[] args, ReplyBuffer out) {
     session.defer();
-    watch.queryMasterNames(
-        names -> {
-          ReplyBuffer reply = new ReplyBuffer();
-          reply.array(2);
-          reply.bulk("sentinel");
-          reply.array(names.size());
-          names.forEach(name -> reply.bulk(name.getBytes(StandardCharsets.ISO_8859_1)));
-          session.wire.answer(reply.toByteArray());
-        });
+    watch.queryMasterNames(names -> {
+      ReplyBuffer reply = new ReplyBuffer();
+      reply.array(2);
+      reply.bulk("sentinel");
+      reply.array(names.size());
+      names.forEach(name -> reply.bulk(name.getBytes(StandardCharsets.ISO_8859_1)));
+      session.wire.answer(reply.toByteArray());
+    });
   }
 
   private void publish(SentinelSession session, String[] args, ReplyBuffer out) {

@@ -181,12 +181,11 @@ final class SentinelConnection extends ChannelInboundHandlerAdapter
   public void answer(byte[] resp) {
     channel
         .eventLoop()
-        .execute(
-            () -> {
-              send(resp);
-              session.waiting = false;
-              runQueued();
-            });
+        .execute(() -> {
+          send(resp);
+          session.waiting = false;
+          runQueued();
+        });
   }
 
   @Override

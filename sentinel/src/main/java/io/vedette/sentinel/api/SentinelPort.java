@@ -227,12 +227,11 @@ public final class SentinelPort implements AutoCloseable {
 
   /** Replaces the password from the configuration with the database's user {@code default}. */
   public void replaceDefaultUser(User user) {
-    loop.execute(
-        () -> {
-          if (context.users().replaceDefaultUser(user)) {
-            context.closeForbidden();
-          }
-        });
+    loop.execute(() -> {
+      if (context.users().replaceDefaultUser(user)) {
+        context.closeForbidden();
+      }
+    });
   }
 
   /** Lets other cluster processes authenticate with their member passwords. */

@@ -141,15 +141,14 @@ final class SentinelSubcommands {
     for (HistoryEntry entry : entries) {
       Map<String, Object> fields = entry.fields();
       out.map(fields.size());
-      fields.forEach(
-          (name, value) -> {
-            out.bulk(name);
-            if (value instanceof Long number) {
-              out.integer(number);
-            } else {
-              out.bulk(value.toString());
-            }
-          });
+      fields.forEach((name, value) -> {
+        out.bulk(name);
+        if (value instanceof Long number) {
+          out.integer(number);
+        } else {
+          out.bulk(value.toString());
+        }
+      });
     }
   }
 
@@ -402,14 +401,13 @@ final class SentinelSubcommands {
 
   private static Map<String, String> matching(Map<String, String> settings, String[] args) {
     Map<String, String> found = new TreeMap<>();
-    settings.forEach(
-        (name, value) -> {
-          for (int i = 3; i < args.length; i++) {
-            if (Subscribers.matches(args[i].toLowerCase(Locale.ROOT), name)) {
-              found.put(name, value);
-            }
-          }
-        });
+    settings.forEach((name, value) -> {
+      for (int i = 3; i < args.length; i++) {
+        if (Subscribers.matches(args[i].toLowerCase(Locale.ROOT), name)) {
+          found.put(name, value);
+        }
+      }
+    });
     return found;
   }
 

@@ -46,11 +46,10 @@ final class ViewReply {
   /** Writes an instance's fields as bulk strings: a map in RESP3, a flat array in RESP2. */
   static void state(Map<String, String> fields, ReplyBuffer out) {
     out.map(fields.size());
-    fields.forEach(
-        (field, value) -> {
-          out.bulk(field);
-          out.bulk(value);
-        });
+    fields.forEach((field, value) -> {
+      out.bulk(field);
+      out.bulk(value);
+    });
   }
 
   static void states(Collection<? extends Map<String, String>> states, ReplyBuffer out) {

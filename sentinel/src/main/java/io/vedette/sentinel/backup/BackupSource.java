@@ -155,12 +155,11 @@ final class BackupSource implements BackupJob.Database {
     publishDifferences(primary.settings(), wire.settings());
     primary
         .removedSettings()
-        .forEach(
-            (name, fallback) -> {
-              if (wire.settings().texts().containsKey(name)) {
-                wire.settings().remove(name, fallback);
-              }
-            });
+        .forEach((name, fallback) -> {
+          if (wire.settings().texts().containsKey(name)) {
+            wire.settings().remove(name, fallback);
+          }
+        });
     Map<String, String> users = new HashMap<>();
     wire.users().texts().keySet().forEach(name -> users.put(name, UserReplication.DELETED));
     users.putAll(primary.users());
@@ -174,11 +173,10 @@ final class BackupSource implements BackupJob.Database {
 
   private static void publishDifferences(Map<String, String> wanted, SettingsReplication target) {
     Map<String, String> current = target.texts();
-    wanted.forEach(
-        (name, text) -> {
-          if (!text.equals(current.get(name))) {
-            target.publish(name, text);
-          }
-        });
+    wanted.forEach((name, text) -> {
+      if (!text.equals(current.get(name))) {
+        target.publish(name, text);
+      }
+    });
   }
 }

@@ -153,14 +153,13 @@ public final class BackupSupervisor {
           return BackupConfig.OK;
         });
     wire.settings()
-        .subscribe(
-            _ -> {
-              logNewWarnings();
-              if (thread.getState() == Thread.State.NEW && !settings.destination().isEmpty()) {
-                thread.start();
-              }
-              LockSupport.unpark(thread);
-            });
+        .subscribe(_ -> {
+          logNewWarnings();
+          if (thread.getState() == Thread.State.NEW && !settings.destination().isEmpty()) {
+            thread.start();
+          }
+          LockSupport.unpark(thread);
+        });
   }
 
   private void halt() throws InterruptedException {
@@ -384,10 +383,9 @@ public final class BackupSupervisor {
     }
     peers.values().removeIf(report -> System.nanoTime() - report.receivedNs() > SILENCE_NS);
     return peers.entrySet().stream()
-        .map(
-            peer ->
-                new RunnerChoice.Peer(
-                    peer.getKey().compareTo(config.control()) < 0, peer.getValue().state()))
+        .map(peer ->
+            new RunnerChoice.Peer(
+                peer.getKey().compareTo(config.control()) < 0, peer.getValue().state()))
         .toList();
   }
 

@@ -50,12 +50,11 @@ public final class NodeStatsCache {
   /** Like {@link #fetch}, for replies that are JSON. */
   public CompletableFuture<Map<String, Json.Written>> look(Map<String, Endpoint> controls) {
     return fetch(controls)
-        .thenApply(
-            replies -> {
-              Map<String, Json.Written> json = new LinkedHashMap<>();
-              replies.forEach((name, text) -> json.put(name, new Json.Written(text)));
-              return json;
-            });
+        .thenApply(replies -> {
+          Map<String, Json.Written> json = new LinkedHashMap<>();
+          replies.forEach((name, text) -> json.put(name, new Json.Written(text)));
+          return json;
+        });
   }
 
   /**
@@ -101,12 +100,11 @@ public final class NodeStatsCache {
 
   private synchronized Map<String, String> known() {
     Map<String, String> known = new LinkedHashMap<>();
-    nodes.forEach(
-        (name, node) -> {
-          if (node.response != null && clockMs.getAsLong() - node.respondedMs < OUTDATED_MS) {
-            known.put(name, node.response);
-          }
-        });
+    nodes.forEach((name, node) -> {
+      if (node.response != null && clockMs.getAsLong() - node.respondedMs < OUTDATED_MS) {
+        known.put(name, node.response);
+      }
+    });
     return known;
   }
 }

@@ -88,11 +88,10 @@ public final class ServiceHistory {
   private List<Long> series(long nowMs, Function<Point, Long> value) {
     long current = Math.floorDiv(nowMs, EVERY_MS);
     return LongStream.rangeClosed(current - POINTS + 1, current)
-        .mapToObj(
-            interval -> {
-              Point point = points[Math.floorMod(interval, POINTS)];
-              return point != null && point.interval == interval ? value.apply(point) : null;
-            })
+        .mapToObj(interval -> {
+          Point point = points[Math.floorMod(interval, POINTS)];
+          return point != null && point.interval == interval ? value.apply(point) : null;
+        })
         .toList();
   }
 }

@@ -244,10 +244,8 @@ public final class Election {
                 WriteAhead.WAIT_TIMEOUT_MS,
                 RIVAL_WRITES * monitor.journalLatency().recentPeakMs(nowMs))
         && monitor.sentinels().running(nowMs).stream()
-            .anyMatch(
-                peer ->
-                    peer.votedEpoch() > knownEpoch
-                        && peer.votedFor().equals(Optional.of(peer.from())));
+            .anyMatch(peer ->
+                peer.votedEpoch() > knownEpoch && peer.votedFor().equals(Optional.of(peer.from())));
   }
 
   private int rankDelayMs(List<String> shards, long nowMs) {
@@ -417,11 +415,10 @@ public final class Election {
     }
     return ledger
         .rejection(request.epoch(), request.from(), request.accepted())
-        .or(
-            () ->
-                request.shards().stream().anyMatch(shard -> monitor.isPromised(shard, nowMs))
-                    ? Optional.of(VoteRejection.LEASE_PROMISED)
-                    : Optional.empty());
+        .or(() ->
+            request.shards().stream().anyMatch(shard -> monitor.isPromised(shard, nowMs))
+                ? Optional.of(VoteRejection.LEASE_PROMISED)
+                : Optional.empty());
   }
 
   private String idOf(RequestVote request) {

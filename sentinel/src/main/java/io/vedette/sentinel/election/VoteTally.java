@@ -48,11 +48,10 @@ public final class VoteTally {
   public boolean awaitsDisks(Endpoint self, List<Endpoint> writing, long waitedMs) {
     long expected =
         voters.stream()
-            .filter(
-                it ->
-                    it.equals(self)
-                        || granted.contains(it)
-                        || writing.contains(it) && !stalled.contains(it))
+            .filter(it ->
+                it.equals(self)
+                    || granted.contains(it)
+                    || writing.contains(it) && !stalled.contains(it))
             .count();
     return 2 * expected > voters.size() && waitedMs < MAX_DISK_WAIT_MS;
   }

@@ -106,14 +106,13 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
     return 2 * withOwnData(answers) > voters
         && answers.stream()
             .filter(answer -> shard.voters().contains(answer.node))
-            .allMatch(
-                answer ->
-                    switch (policy(answer)) {
-                      // In an earlier epoch, this voter may not have been alone.
-                      case IN_SYNC -> voters == 1 && answer.progress.dataEpoch() >= shard.epoch();
-                      case MAJORITY_DISK -> trustsFiles || voters == 1;
-                      case NO, REPLICA, DISK, MAJORITY -> false;
-                    });
+            .allMatch(answer ->
+                switch (policy(answer)) {
+                  // In an earlier epoch, this voter may not have been alone.
+                  case IN_SYNC -> voters == 1 && answer.progress.dataEpoch() >= shard.epoch();
+                  case MAJORITY_DISK -> trustsFiles || voters == 1;
+                  case NO, REPLICA, DISK, MAJORITY -> false;
+                });
   }
 
   /**
@@ -163,12 +162,11 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
 
   private List<Answer> readyFor(long durationMs, List<Answer> answers, long nowMs) {
     return answers.stream()
-        .filter(
-            answer ->
-                monitor
-                    .copy(shard.name(), answer.node)
-                    .filter(copy -> copy.isReadyFor(durationMs, nowMs))
-                    .isPresent())
+        .filter(answer ->
+            monitor
+                .copy(shard.name(), answer.node)
+                .filter(copy -> copy.isReadyFor(durationMs, nowMs))
+                .isPresent())
         .toList();
   }
 
@@ -210,9 +208,8 @@ public record FenceQuorum(SentinelConfig config, HealthMonitor monitor, Shard sh
     List<Answer> voters = answers.stream().filter(it -> shard.voters().contains(it.node)).toList();
     return !hasOwnDataOfHalf(answers)
         && answers.stream()
-            .filter(
-                it ->
-                    shard.voters().outOfSync().contains(it.node) && it.progress.appliedOffset() > 0)
+            .filter(it ->
+                shard.voters().outOfSync().contains(it.node) && it.progress.appliedOffset() > 0)
             .anyMatch(
                 it -> voters.stream().allMatch(voter -> it.progress.isAheadOf(voter.progress)));
   }

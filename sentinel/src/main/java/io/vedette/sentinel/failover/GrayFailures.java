@@ -187,9 +187,8 @@ final class GrayFailures {
   private boolean hasWorkingNode(HealthReport replica, long outlastedMs) {
     return monitor
         .disksOf(replica.node())
-        .allMatch(
-            disk ->
-                disk == DiskHealth.OK || disk == DiskHealth.SLOW && outlastedMs >= LONG_STALL_MS);
+        .allMatch(disk ->
+            disk == DiskHealth.OK || disk == DiskHealth.SLOW && outlastedMs >= LONG_STALL_MS);
   }
 
   /**
@@ -206,11 +205,10 @@ final class GrayFailures {
     }
     List<HealthReport> replicas =
         monitor.replicas().disconnectedVoters(shard, ISOLATED_MS, nowMs).stream()
-            .filter(
-                it ->
-                    it.progress().isSyncedWith(shard)
-                        || !it.progress().intact()
-                        || monitor.replicas().hasBeenIdleFor(shard, it.node(), NEVER_FOLLOWED_MS))
+            .filter(it ->
+                it.progress().isSyncedWith(shard)
+                    || !it.progress().intact()
+                    || monitor.replicas().hasBeenIdleFor(shard, it.node(), NEVER_FOLLOWED_MS))
             .toList();
 
     long minOffset = master.progress().appliedOffset() - MAX_LOST_BYTES;

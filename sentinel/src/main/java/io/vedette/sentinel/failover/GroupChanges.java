@@ -222,10 +222,9 @@ public final class GroupChanges {
     }
     return monitor.shardsBehindGroup().stream()
         .findFirst()
-        .map(
-            shard ->
-                Refusal.tryAgain(
-                    "the master of " + shard.name() + " has not confirmed the previous change"));
+        .map(shard ->
+            Refusal.tryAgain(
+                "the master of " + shard.name() + " has not confirmed the previous change"));
   }
 
   /** Returns the committed voters, with the names and settings that they report now. */
@@ -249,12 +248,11 @@ public final class GroupChanges {
         .flatMap(file -> file.entrySet().stream())
         .filter(setting -> !setting.getKey().equals(SentinelGroup.ARCHIVING))
         .collect(Collectors.groupingBy(setting -> setting, Collectors.counting()))
-        .forEach(
-            (setting, count) -> {
-              if (2 * count > names.size()) {
-                settings.put(setting.getKey(), setting.getValue());
-              }
-            });
+        .forEach((setting, count) -> {
+          if (2 * count > names.size()) {
+            settings.put(setting.getKey(), setting.getValue());
+          }
+        });
     recordArchiving(files, files.size() == names.size() && !isStarting(nowMs), settings);
     return new SentinelGroup(
         names.entrySet().stream().map(it -> new Member(it.getKey(), it.getValue())).toList(),

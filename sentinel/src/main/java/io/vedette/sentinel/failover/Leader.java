@@ -123,14 +123,13 @@ public final class Leader {
         && proposal.isEmpty()
         && !isCollectingFailovers(nowMs)
         && plan.failovers().stream()
-            .anyMatch(
-                shard ->
-                    !isMasterStopped(shard)
-                        && (isStartable(shard)
-                            || hasNoPendingRequests()
-                            || machine(shard.name())
-                                .filter(FailoverStateMachine::isAbortedByCommit)
-                                .isPresent()));
+            .anyMatch(shard ->
+                !isMasterStopped(shard)
+                    && (isStartable(shard)
+                        || hasNoPendingRequests()
+                        || machine(shard.name())
+                            .filter(FailoverStateMachine::isAbortedByCommit)
+                            .isPresent()));
   }
 
   /**
@@ -501,11 +500,10 @@ public final class Leader {
    */
   private boolean isCollectingFailovers(long nowMs) {
     return machines.values().stream()
-        .anyMatch(
-            machine ->
-                !machine.isPlanned()
-                    && machine.state() instanceof FailoverState.Fencing fencing
-                    && nowMs - fencing.sinceMs() < batchWaitMs(machine));
+        .anyMatch(machine ->
+            !machine.isPlanned()
+                && machine.state() instanceof FailoverState.Fencing fencing
+                && nowMs - fencing.sinceMs() < batchWaitMs(machine));
   }
 
   private static int batchWaitMs(FailoverStateMachine machine) {

@@ -28,9 +28,8 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
           !hasEligibleVoter()
               ? newest().map(best -> recover(best, Set.of(), ""))
               : ReplicaSelector.select(voters())
-                  .map(
-                      best ->
-                          new Selected(best.node(), best.incarnation(), false, Optional.empty()));
+                  .map(best ->
+                      new Selected(best.node(), best.incarnation(), false, Optional.empty()));
       case FSYNCED -> newest().map(best -> recover(best, Set.of(), lossOfSlots(best)));
       case ALL_COPIES -> newest().map(best -> recover(best, Set.of(), knownLoss(best)));
       case TIMED_OUT -> newest().map(best -> recover(best, Set.of(), possibleLoss(best)));
@@ -46,11 +45,10 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
         verdict() == FenceQuorum.Verdict.TRUSTED_HALF && hasEligibleVoter() ? voters() : answers;
     return ReplicaSelector.newest(candidates)
         .filter(source -> source.priority() == 0)
-        .flatMap(
-            source ->
-                ReplicaSelector.bestEligible(candidates)
-                    .filter(best -> source.progress().isAheadOf(best.progress()))
-                    .map(best -> new CatchUp(source, best.node())));
+        .flatMap(source ->
+            ReplicaSelector.bestEligible(candidates)
+                .filter(best -> source.progress().isAheadOf(best.progress()))
+                .map(best -> new CatchUp(source, best.node())));
   }
 
   /**
@@ -76,11 +74,10 @@ record MasterSelection(FenceQuorum quorum, Collection<FenceAck> answers, long ep
     boolean isAsSeen =
         quorum
             .copies()
-            .allMatch(
-                copy ->
-                    lost.contains(copy.copy().node())
-                        ? copy.isAbsent() && !hasAnswered(copy.copy().node())
-                        : hasAnswered(copy.copy().node()));
+            .allMatch(copy ->
+                lost.contains(copy.copy().node())
+                    ? copy.isAbsent() && !hasAnswered(copy.copy().node())
+                    : hasAnswered(copy.copy().node()));
     return answers.stream()
         .filter(ack -> isAsSeen && ack.node().equals(request.node()))
         .findAny()

@@ -134,9 +134,8 @@ public final class OperatorRequests {
 
   private boolean isDown(String node) {
     return ledger.committed().shardsOn(node).stream()
-        .allMatch(
-            shard ->
-                monitor.copy(shard.name(), node).filter(CopyFailureDetector::isRunning).isEmpty());
+        .allMatch(shard ->
+            monitor.copy(shard.name(), node).filter(CopyFailureDetector::isRunning).isEmpty());
   }
 
   private Optional<Refusal> adoptTopology() {
@@ -156,13 +155,12 @@ public final class OperatorRequests {
     long clockMs = monitor.journalLatency().requestClockMs(nowMs);
     promotions
         .entrySet()
-        .removeIf(
-            entry ->
-                clockMs >= entry.getValue().untilMs
-                    || committed
-                        .shard(entry.getKey())
-                        .filter(shard -> shard.epoch() == entry.getValue().shardEpoch)
-                        .isEmpty());
+        .removeIf(entry ->
+            clockMs >= entry.getValue().untilMs
+                || committed
+                    .shard(entry.getKey())
+                    .filter(shard -> shard.epoch() == entry.getValue().shardEpoch)
+                    .isEmpty());
     forgottenUntilMs.entrySet().removeIf(it -> clockMs >= it.getValue() || !isDown(it.getKey()));
     acknowledgedLosses
         .keySet()

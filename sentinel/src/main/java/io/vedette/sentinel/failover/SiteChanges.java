@@ -37,10 +37,8 @@ public final class SiteChanges {
   /** Drops a request that is done, outdated or too old. */
   void expire(Topology committed, long nowMs) {
     requested =
-        requested.filter(
-            change ->
-                change.appliesTo(committed)
-                    && journalLatency.requestClockMs(nowMs) < requestedUntilMs);
+        requested.filter(change ->
+            change.appliesTo(committed) && journalLatency.requestClockMs(nowMs) < requestedUntilMs);
   }
 
   /**

@@ -176,10 +176,8 @@ public final class TopologyRecovery {
   static Topology distrustReplicas(Topology topology, long epoch) {
     return topology.withShards(
         topology.shards().stream()
-            .map(
-                it ->
-                    it.withMaster(it.master(), it.masterIncarnation(), epoch)
-                        .withUntrustedReplicas())
+            .map(it ->
+                it.withMaster(it.master(), it.masterIncarnation(), epoch).withUntrustedReplicas())
             .toList());
   }
 
@@ -227,12 +225,10 @@ public final class TopologyRecovery {
         .filter(_ -> electorate.isMember() && peers.isMajorityRunning(electorate.voters(), nowMs))
         .filter(_ -> !hasConflictingNodes())
         .filter(_ -> isForced || silentNodes().isEmpty())
-        .filter(
-            topology ->
-                members.nodes().stream()
-                    .noneMatch(
-                        node ->
-                            node.announce().stored().version().isNewerThan(topology.version())));
+        .filter(topology ->
+            members.nodes().stream()
+                .noneMatch(
+                    node -> node.announce().stored().version().isNewerThan(topology.version())));
   }
 
   /** Returns the epoch after which a recovered topology may be proposed. */

@@ -45,10 +45,9 @@ final class UpgradeChanges {
   void expire(long nowMs) {
     SentinelGroup group = ledger.committed().sentinels();
     requested =
-        requested.filter(
-            step ->
-                monitor.journalLatency().requestClockMs(nowMs) - requestedMs < REQUEST_MS
-                    && !step.applyTo(group).equals(group));
+        requested.filter(step ->
+            monitor.journalLatency().requestClockMs(nowMs) - requestedMs < REQUEST_MS
+                && !step.applyTo(group).equals(group));
     // A newer hold completes a HOLD, and overrides a FINISH.
     if (group.upgradeHolds() != holdsAtRequest) {
       requested = requested.filter(step -> step != UpgradeStep.HOLD && step != UpgradeStep.FINISH);

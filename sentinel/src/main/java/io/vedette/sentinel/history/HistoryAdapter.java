@@ -83,22 +83,21 @@ public final class HistoryAdapter implements AutoCloseable {
 
   /** Records entries, and returns at once. */
   public void record(List<HistoryEntry> entries) {
-    worker.execute(
-        () -> {
-          for (HistoryEntry entry : entries) {
-            ClusterChange change = entry.change();
-            if (!history.add(entry) && (entry.outage().isPresent() || change.kind().isIncident())) {
-              continue;
-            }
-            LOG.info(
-                "{} {} {}: {}",
-                change.subject(),
-                change.kind().label(),
-                change.description(),
-                entry.summary());
-          }
-          saveSoon();
-        });
+    worker.execute(() -> {
+      for (HistoryEntry entry : entries) {
+        ClusterChange change = entry.change();
+        if (!history.add(entry) && (entry.outage().isPresent() || change.kind().isIncident())) {
+          continue;
+        }
+        LOG.info(
+            "{} {} {}: {}",
+            change.subject(),
+            change.kind().label(),
+            change.description(),
+            entry.summary());
+      }
+      saveSoon();
+    });
   }
 
   /** A query fails if the peer is down. The next round tries again. */
@@ -152,11 +151,10 @@ public final class HistoryAdapter implements AutoCloseable {
   /** Stores the last records, but does not wait long for a stalled disk. */
   @Override
   public void close() {
-    worker.execute(
-        () -> {
-          saveSoon();
-          disk.shutdown();
-        });
+    worker.execute(() -> {
+      saveSoon();
+      disk.shutdown();
+    });
     worker.shutdown();
     try {
       if (!disk.awaitTermination(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {

@@ -149,11 +149,10 @@ public record HistoryEntry(
     fields.put("kind", change.kind().label());
     fields.put("change", change.description());
     fields.put("cause", cause());
-    outage.ifPresent(
-        it -> {
-          fields.put("durationMs", it.durationMs());
-          fields.put("failedCommands", it.failedCommands());
-        });
+    outage.ifPresent(it -> {
+      fields.put("durationMs", it.durationMs());
+      fields.put("failedCommands", it.failedCommands());
+    });
     noMasterMs().ifPresent(ms -> fields.put("noMasterMs", ms));
     if (!change.explanation().writes().isEmpty()) {
       fields.put("writes", change.explanation().writes());

@@ -90,14 +90,13 @@ public final class OutageRecorder {
    */
   public List<HistoryEntry> endAllBut(Supplier<Stream<Outage>> current) {
     List<HistoryEntry> entries = new ArrayList<>(0);
-    open.replaceAll(
-        (id, seen) -> {
-          if (!seen.isReported || current.get().anyMatch(seen.outage::equals)) {
-            return seen;
-          }
-          entries.add(entry(seen.outage, seen.causes));
-          return new Observation(seen.outage, seen.causes, false);
-        });
+    open.replaceAll((id, seen) -> {
+      if (!seen.isReported || current.get().anyMatch(seen.outage::equals)) {
+        return seen;
+      }
+      entries.add(entry(seen.outage, seen.causes));
+      return new Observation(seen.outage, seen.causes, false);
+    });
     return entries;
   }
 

@@ -87,13 +87,11 @@ public final class PendingChanges {
     // A leader proposes a revision only after it has committed the previous one.
     NavigableMap<TopologyVersion, Pending> revisions =
         proposals.subMap(new TopologyVersion(version.epoch(), 0), true, version, true);
-    revisions.forEach(
-        (revision, pending) -> {
-          Map.Entry<TopologyVersion, Pending> next = revisions.higherEntry(revision);
-          long committedMs =
-              next == null ? nowMs : Math.max(pending.sinceMs, next.getValue().sinceMs);
-          completed.addAll(complete(pending, committedMs));
-        });
+    revisions.forEach((revision, pending) -> {
+      Map.Entry<TopologyVersion, Pending> next = revisions.higherEntry(revision);
+      long committedMs = next == null ? nowMs : Math.max(pending.sinceMs, next.getValue().sinceMs);
+      completed.addAll(complete(pending, committedMs));
+    });
     // A missed proposal may have begun the same changes again, for other reasons.
     if (!proposals.containsKey(version)
         || committed.moves().isEmpty()

@@ -56,11 +56,10 @@ public final class SentinelMetrics {
     for (ProblemCode code : ProblemCode.values()) {
       metrics.collect(code, "", 0);
     }
-    COUNTED.forEach(
-        (event, text) -> {
-          String[] word = text.split(" ", 2);
-          metrics.out.counter(word[0], word[1], events.of(event));
-        });
+    COUNTED.forEach((event, text) -> {
+      String[] word = text.split(" ", 2);
+      metrics.out.counter(word[0], word[1], events.of(event));
+    });
     return metrics.out;
   }
 
@@ -151,10 +150,9 @@ public final class SentinelMetrics {
     views.replicas(name).ifPresent(replicas::addAll);
     long healthyCount =
         replicas.stream()
-            .filter(
-                replica ->
-                    !replica.get("flags").contains(DOWN)
-                        && replica.get("master-link-status").equals("ok"))
+            .filter(replica ->
+                !replica.get("flags").contains(DOWN)
+                    && replica.get("master-link-status").equals("ok"))
             .count();
     out.gauge(
         "redis_sentinel_master_status",
@@ -184,19 +182,18 @@ public final class SentinelMetrics {
         labels);
     views
         .weight(name)
-        .ifPresent(
-            weight -> {
-              out.gauge(
-                  "vedette_shard_bytes",
-                  "Memory used by the shard's keys and values, in bytes",
-                  weight.dataBytes(),
-                  labels);
-              out.gauge(
-                  "vedette_shard_commands_per_second",
-                  "Commands per second that access keys on the shard, averaged over the last few"
-                      + " minutes",
-                  weight.commandsPerSecond(),
-                  labels);
-            });
+        .ifPresent(weight -> {
+          out.gauge(
+              "vedette_shard_bytes",
+              "Memory used by the shard's keys and values, in bytes",
+              weight.dataBytes(),
+              labels);
+          out.gauge(
+              "vedette_shard_commands_per_second",
+              "Commands per second that access keys on the shard, averaged over the last few"
+                  + " minutes",
+              weight.commandsPerSecond(),
+              labels);
+        });
   }
 }

@@ -338,11 +338,10 @@ public final class CopyFailureDetector {
     return report
         .filter(_ -> isRunning() && !isLoading())
         .map(HealthReport::progress)
-        .flatMap(
-            progress ->
-                fsynced
-                    .filter(seen -> seen.isMissingFrom(progress))
-                    .map(seen -> seen.offset() - progress.appliedOffset()))
+        .flatMap(progress ->
+            fsynced
+                .filter(seen -> seen.isMissingFrom(progress))
+                .map(seen -> seen.offset() - progress.appliedOffset()))
         .orElse(0L);
   }
 

@@ -167,12 +167,11 @@ public final class HealthMonitor {
     Topology topology = ledger.committed();
     return topology.shards().stream()
         .filter(shard -> !isMasterDead(shard))
-        .filter(
-            shard ->
-                copy(shard.name(), shard.master())
-                    .flatMap(CopyFailureDetector::report)
-                    .filter(report -> topology.sentinels().isKnownAt(report.known()))
-                    .isEmpty())
+        .filter(shard ->
+            copy(shard.name(), shard.master())
+                .flatMap(CopyFailureDetector::report)
+                .filter(report -> topology.sentinels().isKnownAt(report.known()))
+                .isEmpty())
         .toList();
   }
 
@@ -553,13 +552,12 @@ public final class HealthMonitor {
         dead.merge(copy.copy().control(), copy.isRefused(), Boolean::logicalAnd);
       }
     }
-    dead.forEach(
-        (control, isDead) -> {
-          if (!isDead) {
-            downedMembers.remove(control);
-          } else if (downedMembers.add(control)) {
-            out.add(new Effect.DownMember(control));
-          }
-        });
+    dead.forEach((control, isDead) -> {
+      if (!isDead) {
+        downedMembers.remove(control);
+      } else if (downedMembers.add(control)) {
+        out.add(new Effect.DownMember(control));
+      }
+    });
   }
 }

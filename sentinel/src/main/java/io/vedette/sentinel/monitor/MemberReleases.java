@@ -83,10 +83,9 @@ public final class MemberReleases {
 
   private void onHeartbeat(Endpoint from, Sender sender, Outbox out) {
     old.values()
-        .removeIf(
-            it ->
-                sender.heardMs - it.heardMs
-                    >= (it.isNamedLike(sender) ? Members.FRESH_MS : REMEMBERED_MS));
+        .removeIf(it ->
+            sender.heardMs - it.heardMs
+                >= (it.isNamedLike(sender) ? Members.FRESH_MS : REMEMBERED_MS));
     old.remove(from);
     if (!sender.release.featureLevel().isAtLeast(FeatureLevel.SUPPORTED)) {
       old.put(from, sender);

@@ -178,10 +178,9 @@ public final class ReplicaFailureDetector {
   public List<HealthReport> disconnectedVoters(Shard shard, long durationMs, long nowMs) {
     return runningVoters(shard)
         .filter(it -> it.progress().isSyncedWith(shard) || isIdle(it))
-        .filter(
-            it ->
-                EnumSet.of(Failure.DISCONNECTED, Failure.OUTDATED)
-                    .contains(failure(shard, it.node(), nowMs)))
+        .filter(it ->
+            EnumSet.of(Failure.DISCONNECTED, Failure.OUTDATED)
+                .contains(failure(shard, it.node(), nowMs)))
         .filter(it -> hasFailedFor(shard, it.node(), durationMs))
         .toList();
   }

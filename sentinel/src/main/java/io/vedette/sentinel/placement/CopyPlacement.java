@@ -161,26 +161,23 @@ public final class CopyPlacement {
 
     private boolean isSettled() {
       return topology.shards().stream()
-          .allMatch(
-              shard ->
-                  shard.isSettled()
-                      && copies.staying(shard).stream()
-                          .allMatch(it -> copies.hasData(shard, it.node())));
+          .allMatch(shard ->
+              shard.isSettled()
+                  && copies.staying(shard).stream()
+                      .allMatch(it -> copies.hasData(shard, it.node())));
     }
 
     /** Returns whether a node reports a zone that the leader has yet to record in the topology. */
     private boolean isZoneChangePending() {
       return topology.copies().stream()
-          .anyMatch(
-              copy ->
-                  monitor
-                      .members()
-                      .node(copy.node())
-                      .filter(
-                          node ->
-                              node.isFresh(nowMs) && !monitor.members().isForeign(node.announce()))
-                      .filter(node -> !node.announce().zone().equals(copy.zone()))
-                      .isPresent());
+          .anyMatch(copy ->
+              monitor
+                  .members()
+                  .node(copy.node())
+                  .filter(
+                      node -> node.isFresh(nowMs) && !monitor.members().isForeign(node.announce()))
+                  .filter(node -> !node.announce().zone().equals(copy.zone()))
+                  .isPresent());
     }
 
     /** Returns the shards that have a master and no change of their voters. */

@@ -257,18 +257,17 @@ final class SlotPlan {
     long earlier =
         topology.version().epoch() == epoch ? topology.version().revision() * SlotRange.SLOTS : 0;
     List<SlotMove> moves = new ArrayList<>();
-    moved.forEach(
-        (pair, all) -> {
-          for (SlotSet some : parts(all)) {
-            moves.add(
-                new SlotMove(
-                    new TopologyVersion(epoch, earlier + moves.size()),
-                    some,
-                    topology.shards().get(pair.from).name(),
-                    topology.shards().get(pair.to).name(),
-                    SlotMove.Phase.PLANNED));
-          }
-        });
+    moved.forEach((pair, all) -> {
+      for (SlotSet some : parts(all)) {
+        moves.add(
+            new SlotMove(
+                new TopologyVersion(epoch, earlier + moves.size()),
+                some,
+                topology.shards().get(pair.from).name(),
+                topology.shards().get(pair.to).name(),
+                SlotMove.Phase.PLANNED));
+      }
+    });
     return moves;
   }
 

@@ -108,12 +108,11 @@ final class SlotWeights {
 
   double[] of(SlotSet slots) {
     double[] sum = new double[KINDS];
-    slots.forEach(
-        slot -> {
-          for (int kind = 0; kind < KINDS; kind++) {
-            sum[kind] += ofSlot[kind][slot];
-          }
-        });
+    slots.forEach(slot -> {
+      for (int kind = 0; kind < KINDS; kind++) {
+        sum[kind] += ofSlot[kind][slot];
+      }
+    });
     return sum;
   }
 
@@ -157,15 +156,14 @@ final class SlotWeights {
   List<Piece> pieces(SlotSet slots) {
     List<Piece> pieces = new ArrayList<>();
     int[] piece = {-1, -1};
-    slots.forEach(
-        slot -> {
-          if (piece[0] >= 0 && !haveEqualWeights(piece[0], slot)) {
-            pieces.add(piece(slots, piece[0], piece[1]));
-            piece[0] = -1;
-          }
-          piece[0] = piece[0] < 0 ? slot : piece[0];
-          piece[1] = slot;
-        });
+    slots.forEach(slot -> {
+      if (piece[0] >= 0 && !haveEqualWeights(piece[0], slot)) {
+        pieces.add(piece(slots, piece[0], piece[1]));
+        piece[0] = -1;
+      }
+      piece[0] = piece[0] < 0 ? slot : piece[0];
+      piece[1] = slot;
+    });
     if (piece[0] >= 0) {
       pieces.add(piece(slots, piece[0], piece[1]));
     }

@@ -201,11 +201,10 @@ record VoterChanges(CopyStates copies, CopySpread spread, Set<String> forgotten)
         Comparator.comparing((CopyLocation copy) -> !copies.isStaying(shard, copy.node()))
             .thenComparing(copy -> copies.isDown(shard, copy.node()));
     return shard.replicas().stream()
-        .filter(
-            copy ->
-                !copies.isStaying(shard, copy.node())
-                    || copies.isDown(shard, copy.node())
-                    || shard.voters().outOfSync().contains(copy.node()))
+        .filter(copy ->
+            !copies.isStaying(shard, copy.node())
+                || copies.isDown(shard, copy.node())
+                || shard.voters().outOfSync().contains(copy.node()))
         .max(removalOrder)
         .or(() -> copies.hasSyncingCopy(shard) ? Optional.empty() : spread.surplus(shard));
   }

@@ -86,16 +86,14 @@ final class RedisSentinelActor {
   }
 
   Behavior<Command> behavior() {
-    return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(new Tick(), TICK);
-          return Behaviors.receiveMessage(
-              message -> {
-                onMessage(message, MonotonicClock.nowMs());
-                performEffects();
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.withTimers(timers -> {
+      timers.startTimerWithFixedDelay(new Tick(), TICK);
+      return Behaviors.receiveMessage(message -> {
+        onMessage(message, MonotonicClock.nowMs());
+        performEffects();
+        return Behaviors.same();
+      });
+    });
   }
 
   private void onMessage(Command message, long nowMs) {

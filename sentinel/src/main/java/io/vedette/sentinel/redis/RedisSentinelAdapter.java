@@ -86,14 +86,13 @@ final class RedisSentinelAdapter implements RedisSentinelBackend {
         .resolver()
         .getResolver(loop)
         .resolve(InetSocketAddress.createUnresolved(host, 0))
-        .addListener(
-            done -> {
-              String address =
-                  done.getNow() instanceof InetSocketAddress found
-                      ? NetUtil.toAddressString(found.getAddress())
-                      : null;
-              tell(new HostResolved(host, address, waiting));
-            });
+        .addListener(done -> {
+          String address =
+              done.getNow() instanceof InetSocketAddress found
+                  ? NetUtil.toAddressString(found.getAddress())
+                  : null;
+          tell(new HostResolved(host, address, waiting));
+        });
   }
 
   @Override

@@ -90,9 +90,8 @@ final class RedisSentinelSettings {
     warnings.addAll(values.warnings());
     values
         .idle()
-        .forEach(
-            (reason, names) ->
-                warnings.add("Ignoring " + String.join(", ", names) + ": " + reason));
+        .forEach((reason, names) ->
+            warnings.add("Ignoring " + String.join(", ", names) + ": " + reason));
   }
 
   private void addState(ConfigLine line) {
@@ -116,9 +115,8 @@ final class RedisSentinelSettings {
     return isExternal(line)
         && subject.getFirst().equals("monitor")
         && state.stream()
-            .anyMatch(
-                saved ->
-                    !isExternal(saved) && StateLine.subject(saved.arguments()).equals(subject));
+            .anyMatch(saved ->
+                !isExternal(saved) && StateLine.subject(saved.arguments()).equals(subject));
   }
 
   Map<String, String> portSettings() {

@@ -116,12 +116,11 @@ public final class ReconnectingConnection {
    * @param opening the number of that connection, starting at 1
    */
   public void send(int opening, byte[] bytes) {
-    loop.execute(
-        () -> {
-          if (channel != null && openings == opening) {
-            channel.writeAndFlush(Unpooled.wrappedBuffer(bytes));
-          }
-        });
+    loop.execute(() -> {
+      if (channel != null && openings == opening) {
+        channel.writeAndFlush(Unpooled.wrappedBuffer(bytes));
+      }
+    });
   }
 
   public void reconnect() {
@@ -130,11 +129,10 @@ public final class ReconnectingConnection {
 
   /** Closes the connection permanently. The listener receives no further events. */
   public void close() {
-    loop.execute(
-        () -> {
-          isEnded = true;
-          closeConnection();
-        });
+    loop.execute(() -> {
+      isEnded = true;
+      closeConnection();
+    });
   }
 
   private void closeConnection() {

@@ -167,17 +167,15 @@ public final class CoreViews implements SentinelViews {
     List<SequencedMap<String, String>> replicas = new ArrayList<>();
     topology()
         .shard(name)
-        .ifPresent(
-            shard ->
-                shard
-                    .replicas()
-                    .forEach(
-                        copy -> {
-                          Optional<CopyFailureDetector> seen = monitor.copy(name, copy.node());
-                          if (seen.map(CopyFailureDetector::isAnnounced).orElse(true)) {
-                            replicas.add(maps.replica(shard, copy, seen));
-                          }
-                        }));
+        .ifPresent(shard ->
+            shard
+                .replicas()
+                .forEach(copy -> {
+                  Optional<CopyFailureDetector> seen = monitor.copy(name, copy.node());
+                  if (seen.map(CopyFailureDetector::isAnnounced).orElse(true)) {
+                    replicas.add(maps.replica(shard, copy, seen));
+                  }
+                }));
     return Optional.of(replicas);
   }
 
@@ -186,11 +184,10 @@ public final class CoreViews implements SentinelViews {
     List<CopyView> copies = new ArrayList<>();
     topology()
         .shard(name)
-        .ifPresent(
-            shard -> {
-              copies.add(look(shard, shard.master()));
-              shard.replicas().forEach(replica -> copies.add(look(shard, replica.node())));
-            });
+        .ifPresent(shard -> {
+          copies.add(look(shard, shard.master()));
+          shard.replicas().forEach(replica -> copies.add(look(shard, replica.node())));
+        });
     return copies;
   }
 
@@ -249,15 +246,14 @@ public final class CoreViews implements SentinelViews {
     AdvertisedProxy proxy = monitor.advertisedProxy();
     proxy
         .address()
-        .ifPresent(
-            address ->
-                lines.add(
-                    infoLine(
-                        config.database(),
-                        proxy.isDown() ? "sdown" : "ok",
-                        address,
-                        proxy.replicas(nowMs).size(),
-                        sentinels)));
+        .ifPresent(address ->
+            lines.add(
+                infoLine(
+                    config.database(),
+                    proxy.isDown() ? "sdown" : "ok",
+                    address,
+                    proxy.replicas(nowMs).size(),
+                    sentinels)));
     return lines;
   }
 

@@ -34,11 +34,10 @@ public record FailureModel(
   /** Returns the voters of a shard that would remain. */
   List<CopyLocation> remaining(Shard shard, Set<String> lost) {
     return shard.copies().stream()
-        .filter(
-            it ->
-                shard.voters().contains(it.node())
-                    && usableCopies.contains(it.endpoint())
-                    && !lost.contains(it.node()))
+        .filter(it ->
+            shard.voters().contains(it.node())
+                && usableCopies.contains(it.endpoint())
+                && !lost.contains(it.node()))
         .toList();
   }
 
@@ -61,12 +60,11 @@ public record FailureModel(
 
   private List<String> shardsLeftWith(Set<String> lost, BiPredicate<Integer, Integer> test) {
     return topology.shards().stream()
-        .filter(
-            shard -> {
-              int left = remaining(shard, lost).size();
-              return left < remaining(shard, Set.of()).size()
-                  && test.test(left, shard.voters().nodes().size());
-            })
+        .filter(shard -> {
+          int left = remaining(shard, lost).size();
+          return left < remaining(shard, Set.of()).size()
+              && test.test(left, shard.voters().nodes().size());
+        })
         .map(Shard::name)
         .toList();
   }

@@ -98,23 +98,21 @@ public final class FaultTolerance {
             : 1 + policy.replicas(shard.voters().members().size());
     return left.size() >= Math.max(needed, 1 + number("min-replicas-to-write"))
         && left.stream()
-            .anyMatch(
-                it ->
-                    it.node().equals(shard.master())
-                        || model.electableCopies().contains(it.endpoint()));
+            .anyMatch(it ->
+                it.node().equals(shard.master())
+                    || model.electableCopies().contains(it.endpoint()));
   }
 
   /** Returns whether no acknowledged write is lost with processes that the database survives. */
   public boolean keepsAcknowledgedWrites(Set<String> lost) {
     return model.topology().shards().stream()
-        .allMatch(
-            shard -> {
-              int copies = shard.copies().size();
-              // Any copy can be the master by then.
-              return model.remaining(shard, lost).size() == copies
-                  || hasNoFallback()
-                      && (policy.countsCopies() || policy == ConfirmPolicy.REPLICA && copies <= 3);
-            });
+        .allMatch(shard -> {
+          int copies = shard.copies().size();
+          // Any copy can be the master by then.
+          return model.remaining(shard, lost).size() == copies
+              || hasNoFallback()
+                  && (policy.countsCopies() || policy == ConfirmPolicy.REPLICA && copies <= 3);
+        });
   }
 
   private String describePowerFailure() {

@@ -101,24 +101,21 @@ final class GroupDiagnosis {
     for (AgreedSetting setting : AgreedSetting.values()) {
       int agreed = desired.get(setting);
       Map<Integer, Set<String>> namesByValue = new TreeMap<>();
-      files.forEach(
-          (sentinel, file) ->
-              namesByValue
-                  .computeIfAbsent(
-                      file.getOrDefault(setting.directive(), agreed), _ -> new TreeSet<>())
-                  .add(sentinel.name()));
+      files.forEach((sentinel, file) ->
+          namesByValue
+              .computeIfAbsent(file.getOrDefault(setting.directive(), agreed), _ -> new TreeSet<>())
+              .add(sentinel.name()));
       namesByValue.remove(agreed);
-      namesByValue.forEach(
-          (value, names) ->
-              warnings.add(
-                  "'"
-                      + setting.directive()
-                      + "' is "
-                      + value
-                      + " in the configuration of "
-                      + String.join(", ", names)
-                      + ", but the database's value is "
-                      + agreed));
+      namesByValue.forEach((value, names) ->
+          warnings.add(
+              "'"
+                  + setting.directive()
+                  + "' is "
+                  + value
+                  + " in the configuration of "
+                  + String.join(", ", names)
+                  + ", but the database's value is "
+                  + agreed));
     }
     return warnings;
   }

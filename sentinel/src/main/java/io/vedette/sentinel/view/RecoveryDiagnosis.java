@@ -146,13 +146,12 @@ final class RecoveryDiagnosis {
     return monitor
         .copies(shard)
         .filter(copy -> copy.lostBytes() > 0)
-        .map(
-            copy ->
-                "the directory of "
-                    + copy.copy().node()
-                    + " lacks "
-                    + copy.lostBytes()
-                    + " bytes of writes that it had, so restore it if you can; ")
+        .map(copy ->
+            "the directory of "
+                + copy.copy().node()
+                + " lacks "
+                + copy.lostBytes()
+                + " bytes of writes that it had, so restore it if you can; ")
         .collect(Collectors.joining());
   }
 
@@ -196,11 +195,10 @@ final class RecoveryDiagnosis {
     List<CopyFailureDetector> syncing =
         monitor
             .copies(shard)
-            .filter(
-                copy ->
-                    shard.voters().contains(copy.copy().node())
-                        && !down.contains(copy)
-                        && isInFullResync(copy))
+            .filter(copy ->
+                shard.voters().contains(copy.copy().node())
+                    && !down.contains(copy)
+                    && isInFullResync(copy))
             .toList();
     int voters = shard.voters().members().size();
     List<CopyFailureDetector> outOfSync =
@@ -251,19 +249,17 @@ final class RecoveryDiagnosis {
     monitor
         .servingMaster(shard)
         .map(HealthReport::condition)
-        .filter(
-            master ->
-                master.policy() == ConfirmPolicy.IN_SYNC && master.inSync().minCopies() > voters)
-        .ifPresent(
-            master ->
-                add(
-                    ProblemCode.TOO_FEW_COPIES,
-                    shard,
-                    "writes are refused, because min-in-sync-copies is "
-                        + master.inSync().minCopies()
-                        + " and the number of voters is "
-                        + voters,
-                    "start or add replicas, or run CONFIG SET min-in-sync-copies " + voters));
+        .filter(master ->
+            master.policy() == ConfirmPolicy.IN_SYNC && master.inSync().minCopies() > voters)
+        .ifPresent(master ->
+            add(
+                ProblemCode.TOO_FEW_COPIES,
+                shard,
+                "writes are refused, because min-in-sync-copies is "
+                    + master.inSync().minCopies()
+                    + " and the number of voters is "
+                    + voters,
+                "start or add replicas, or run CONFIG SET min-in-sync-copies " + voters));
   }
 
   private void checkDisks(Shard shard) {
@@ -271,10 +267,9 @@ final class RecoveryDiagnosis {
         .copies(shard)
         .filter(RecoveryDiagnosis::hasFailedDisk)
         .map(it -> it.copy().node())
-        .map(
-            node ->
-                ProblemCode.DISK_FAILED.of(
-                    node, shard.name() + ": the disk of " + node + " hangs, fails or is full"))
+        .map(node ->
+            ProblemCode.DISK_FAILED.of(
+                node, shard.name() + ": the disk of " + node + " hangs, fails or is full"))
         .forEach(problems::add);
   }
 
@@ -334,15 +329,14 @@ final class RecoveryDiagnosis {
   private List<Holding> holdings(Shard shard) {
     return monitor
         .copies(shard)
-        .map(
-            copy ->
-                new Holding(
-                    copy.copy().node(),
-                    state(copy),
-                    shard.voters().contains(copy.copy().node()),
-                    copy.report().map(it -> it.progress().dataEpoch()).orElse(-1L),
-                    copy.report().map(it -> it.progress().appliedOffset()).orElse(-1L),
-                    copy.lostBytes()))
+        .map(copy ->
+            new Holding(
+                copy.copy().node(),
+                state(copy),
+                shard.voters().contains(copy.copy().node()),
+                copy.report().map(it -> it.progress().dataEpoch()).orElse(-1L),
+                copy.report().map(it -> it.progress().appliedOffset()).orElse(-1L),
+                copy.lostBytes()))
         .toList();
   }
 

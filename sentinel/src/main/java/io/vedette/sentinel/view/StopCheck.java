@@ -66,10 +66,8 @@ public final class StopCheck {
     requests.values().removeIf(old -> nowMs - old.lastMs > STOPPED_MS);
     List<Group> own =
         groups.stream()
-            .filter(
-                group ->
-                    group.members.stream()
-                        .anyMatch(it -> it.control.equals(member) && it.isHealthy))
+            .filter(group ->
+                group.members.stream().anyMatch(it -> it.control.equals(member) && it.isHealthy))
             .toList();
     if (own.isEmpty()) {
       return Optional.empty();

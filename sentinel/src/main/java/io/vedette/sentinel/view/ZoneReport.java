@@ -25,16 +25,15 @@ public record ZoneReport(List<ZoneView> zones, List<String> unlabeled) {
     Set<String> unlabeled = names.getOrDefault("", Set.of());
     names.remove("");
     List<ZoneView> zones = new ArrayList<>();
-    names.forEach(
-        (zone, members) ->
-            zones.add(
-                new ZoneView(
-                    zone,
-                    List.copyOf(members),
-                    model.shardsAtRisk(members),
-                    model.shardsWithoutMajority(members),
-                    model.isQuorumAtRisk(members),
-                    model.servesWithoutSentinels(members))));
+    names.forEach((zone, members) ->
+        zones.add(
+            new ZoneView(
+                zone,
+                List.copyOf(members),
+                model.shardsAtRisk(members),
+                model.shardsWithoutMajority(members),
+                model.isQuorumAtRisk(members),
+                model.servesWithoutSentinels(members))));
     return zones.isEmpty() ? NONE : new ZoneReport(List.copyOf(zones), List.copyOf(unlabeled));
   }
 

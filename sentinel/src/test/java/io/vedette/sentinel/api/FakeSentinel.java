@@ -276,11 +276,10 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   @Override
   public Optional<List<SequencedMap<String, String>>> replicas(String name) {
     return master(name)
-        .map(
-            found ->
-                name.equals("vedette")
-                    ? List.of()
-                    : List.of(state(replica.toString(), replica, "slave")));
+        .map(found ->
+            name.equals("vedette")
+                ? List.of()
+                : List.of(state(replica.toString(), replica, "slave")));
   }
 
   @Override

@@ -93,10 +93,9 @@ class CopySpreadTest {
     for (Shard shard : topology.shards()) {
       long limit =
           Stream.iterate(1L, n -> n + 1)
-              .filter(
-                  n ->
-                      sizes.values().stream().mapToLong(size -> Math.min(size, n)).sum()
-                          >= shard.copies().size())
+              .filter(n ->
+                  sizes.values().stream().mapToLong(size -> Math.min(size, n)).sum()
+                      >= shard.copies().size())
               .findFirst()
               .orElseThrow();
       assertThat(
@@ -143,11 +142,10 @@ class CopySpreadTest {
 
   @Test
   void theFirstTopologyIsSpread() {
-    forEachSeed(
-        (random, seed) -> {
-          List<Announce> nodes = randomNodes(random);
-          assertSpread(place(nodes, random), nodes, seed);
-        });
+    forEachSeed((random, seed) -> {
+      List<Announce> nodes = randomNodes(random);
+      assertSpread(place(nodes, random), nodes, seed);
+    });
   }
 
   @Test
@@ -166,33 +164,30 @@ class CopySpreadTest {
 
   @Test
   void aClusterThatGetsZonesLaterConverges() {
-    forEachSeed(
-        (random, seed) -> {
-          List<Announce> nodes = randomNodes(random);
-          Topology topology = label(place(withoutZones(nodes), random), nodes);
-          topology = rebalanceMasters(rebalance(topology, nodes, seed), seed);
-          assertSpread(rebalanceMasters(rebalance(topology, nodes, seed), seed), nodes, seed);
-        });
+    forEachSeed((random, seed) -> {
+      List<Announce> nodes = randomNodes(random);
+      Topology topology = label(place(withoutZones(nodes), random), nodes);
+      topology = rebalanceMasters(rebalance(topology, nodes, seed), seed);
+      assertSpread(rebalanceMasters(rebalance(topology, nodes, seed), seed), nodes, seed);
+    });
   }
 
   @Test
   void replacingANodeKeepsTheSpread() {
-    forEachSeed(
-        (random, seed) -> {
-          List<Announce> nodes = randomNodes(random);
-          Topology topology = place(nodes, random);
-          String lost = nodes.remove(random.nextInt(nodes.size())).name();
-          for (Shard shard : topology.shardsOn(lost)) {
-            List<CopyLocation> staying =
-                shard.copies().stream().filter(copy -> !copy.node().equals(lost)).toList();
-            CopyLocation added =
-                new CopySpread(topology).missing(shard, staying, nodes, _ -> true).orElseThrow();
-            topology =
-                topology.with(
-                    shard.withCopy(added).withMaster(added.node(), 1, 1).withoutCopy(lost));
-          }
-          assertSpread(topology, nodes, seed);
-        });
+    forEachSeed((random, seed) -> {
+      List<Announce> nodes = randomNodes(random);
+      Topology topology = place(nodes, random);
+      String lost = nodes.remove(random.nextInt(nodes.size())).name();
+      for (Shard shard : topology.shardsOn(lost)) {
+        List<CopyLocation> staying =
+            shard.copies().stream().filter(copy -> !copy.node().equals(lost)).toList();
+        CopyLocation added =
+            new CopySpread(topology).missing(shard, staying, nodes, _ -> true).orElseThrow();
+        topology =
+            topology.with(shard.withCopy(added).withMaster(added.node(), 1, 1).withoutCopy(lost));
+      }
+      assertSpread(topology, nodes, seed);
+    });
   }
 
   @Test

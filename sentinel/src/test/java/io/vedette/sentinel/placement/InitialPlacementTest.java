@@ -16,18 +16,17 @@ import org.junit.jupiter.api.Test;
 class InitialPlacementTest {
   private static List<Announce> nodes(int count) {
     return IntStream.rangeClosed(1, count)
-        .mapToObj(
-            i ->
-                new Announce(
-                    new Endpoint("h" + i, 9_000),
-                    "vedette",
-                    Role.NODE,
-                    "node-" + i,
-                    i,
-                    "h" + i,
-                    7_000,
-                    1,
-                    TopologyVersion.NONE))
+        .mapToObj(i ->
+            new Announce(
+                new Endpoint("h" + i, 9_000),
+                "vedette",
+                Role.NODE,
+                "node-" + i,
+                i,
+                "h" + i,
+                7_000,
+                1,
+                TopologyVersion.NONE))
         .toList();
   }
 

@@ -26,10 +26,9 @@ class MasterBalanceTest {
       int port = 7_000 + k;
       List<CopyLocation> copies =
           Arrays.stream(shards[k])
-              .mapToObj(
-                  i ->
-                      new CopyLocation(
-                          "n" + i, new Endpoint("h" + i, port), new Endpoint("h" + i, 9_000)))
+              .mapToObj(i ->
+                  new CopyLocation(
+                      "n" + i, new Endpoint("h" + i, port), new Endpoint("h" + i, 9_000)))
               .toList();
       all.add(
           new Shard(

@@ -298,10 +298,9 @@ class GroupChangeSimTest {
     cluster
         .sentinels
         .values()
-        .forEach(
-            it ->
-                it.replaceLedger(
-                    new LedgerState(it.durable().votedEpoch(), it.durable().votedFor(), old, old)));
+        .forEach(it ->
+            it.replaceLedger(
+                new LedgerState(it.durable().votedEpoch(), it.durable().votedFor(), old, old)));
     cluster.invariants.forgetTopologies();
     SimSentinel odd = sentinel(1);
     odd.config = cluster.configure("sentinel-1", odd.control, cluster.contacts.subList(0, 2), 2);

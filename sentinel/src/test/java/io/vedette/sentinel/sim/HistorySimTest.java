@@ -43,17 +43,16 @@ class HistorySimTest {
   void theCauseOutlivesALeaderThatCrashesBeforeItsCommit() {
     SimSentinel leader = sentinels.getFirst();
     leader.core.requestFailover("shard-0", leader.clockMs());
-    await(
-        () ->
-            !sentinels
-                .getLast()
-                .core
-                .ledger()
-                .accepted()
-                .shards()
-                .getFirst()
-                .master()
-                .equals(master.name));
+    await(() ->
+        !sentinels
+            .getLast()
+            .core
+            .ledger()
+            .accepted()
+            .shards()
+            .getFirst()
+            .master()
+            .equals(master.name));
     assertThat(leader.history.entries()).hasSize(1);
     leader.crash();
     expectCauses("shard-0", "an operator requested a handover");

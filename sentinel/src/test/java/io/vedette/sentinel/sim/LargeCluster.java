@@ -138,11 +138,10 @@ final class LargeCluster {
   /** How many shards have a master that takes writes. */
   long writable() {
     return topology().shards().stream()
-        .filter(
-            shard -> {
-              Copy copy = nodeOn.get(shard.masterCopy().control().host()).copies.get(shard.name());
-              return copy != null && copy.mayWrite();
-            })
+        .filter(shard -> {
+          Copy copy = nodeOn.get(shard.masterCopy().control().host()).copies.get(shard.name());
+          return copy != null && copy.mayWrite();
+        })
         .count();
   }
 

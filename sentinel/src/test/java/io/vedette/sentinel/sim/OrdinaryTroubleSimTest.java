@@ -167,10 +167,9 @@ class OrdinaryTroubleSimTest {
       cluster.world.runFor(10);
       boolean all =
           cluster.topology().shards().stream()
-              .allMatch(
-                  shard ->
-                      cluster.node(shard.master()).copies.get(shard.name()).mayWrite()
-                          && !cluster.node(shard.master()).isPaused());
+              .allMatch(shard ->
+                  cluster.node(shard.master()).copies.get(shard.name()).mayWrite()
+                      && !cluster.node(shard.master()).isPaused());
       if (all) {
         return true;
       }

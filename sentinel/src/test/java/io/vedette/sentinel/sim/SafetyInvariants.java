@@ -116,13 +116,11 @@ final class SafetyInvariants {
 
   private long agreeing(String shard) {
     return downSaid.values().stream()
-        .filter(
-            said ->
-                said.entrySet().stream()
-                    .anyMatch(
-                        e ->
-                            e.getKey().startsWith(shard + " ")
-                                && now() - e.getValue() < OPINION_LIFETIME_MS))
+        .filter(said ->
+            said.entrySet().stream()
+                .anyMatch(e ->
+                    e.getKey().startsWith(shard + " ")
+                        && now() - e.getValue() < OPINION_LIFETIME_MS))
         .count();
   }
 

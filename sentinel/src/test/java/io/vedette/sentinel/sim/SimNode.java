@@ -214,21 +214,18 @@ final class SimNode extends Process {
             .ifPresentOrElse(
                 report -> toSentinel(check.from(), report),
                 () ->
-                    whenFree(
-                        () ->
-                            Optional.ofNullable(copies.get(check.shard()))
-                                .ifPresent(copy -> copy.onCheck(check))));
+                    whenFree(() ->
+                        Optional.ofNullable(copies.get(check.shard()))
+                            .ifPresent(copy -> copy.onCheck(check))));
       }
       case CatchUp asked ->
-          whenFree(
-              () ->
-                  Optional.ofNullable(copies.get(asked.shard()))
-                      .ifPresent(copy -> copy.slots.onCatchUp(asked)));
+          whenFree(() ->
+              Optional.ofNullable(copies.get(asked.shard()))
+                  .ifPresent(copy -> copy.slots.onCatchUp(asked)));
       case Fence fence ->
-          whenFree(
-              () ->
-                  Optional.ofNullable(copies.get(fence.shard()))
-                      .ifPresent(copy -> copy.onFence(fence)));
+          whenFree(() ->
+              Optional.ofNullable(copies.get(fence.shard()))
+                  .ifPresent(copy -> copy.onFence(fence)));
       case Published _, OverdueScript _, ClusterStatus _, LeaseRequest _, LeaseGrant _ -> {
         // The model ignores these messages.
       }

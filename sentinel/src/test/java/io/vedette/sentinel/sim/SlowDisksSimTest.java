@@ -91,136 +91,128 @@ class SlowDisksSimTest {
 
   @Test
   void aFailedMasterIsReplaced() {
-    forEachSeed(
-        () -> {
-          slowAllDisks();
-          if (cluster.world.random.nextBoolean()) {
-            anySentinel().crash();
-          }
-          SimNode old = cluster.masterNode(SHARD);
-          if (cluster.world.random.nextBoolean()) {
-            old.crash();
-          } else {
-            old.pause();
-          }
-          awaitSuccessorOf(old, 3_000 + 8L * syncMs);
-        });
+    forEachSeed(() -> {
+      slowAllDisks();
+      if (cluster.world.random.nextBoolean()) {
+        anySentinel().crash();
+      }
+      SimNode old = cluster.masterNode(SHARD);
+      if (cluster.world.random.nextBoolean()) {
+        old.crash();
+      } else {
+        old.pause();
+      }
+      awaitSuccessorOf(old, 3_000 + 8L * syncMs);
+    });
   }
 
   @Test
   void aRequestedHandoverCompletes() {
-    forEachSeed(
-        () -> {
-          slowAllDisks();
-          SimSentinel asked = anySentinel();
-          asked.core.requestFailover(SHARD, asked.clockMs());
-          awaitSuccessorOf(cluster.masterNode(SHARD), 1_000 + 4L * syncMs);
-        });
+    forEachSeed(() -> {
+      slowAllDisks();
+      SimSentinel asked = anySentinel();
+      asked.core.requestFailover(SHARD, asked.clockMs());
+      awaitSuccessorOf(cluster.masterNode(SHARD), 1_000 + 4L * syncMs);
+    });
   }
 
   @Test
   void aReshardCompletesAndItsTargetKeepsItsLease() {
-    forEachSeed(
-        () -> {
-          slowAllDisks();
-          SimSentinel asked = anySentinel();
-          assertThat(asked.core.requestReshard(1, asked.clockMs())).isEmpty();
-          SimCopy target = master("shard-0");
-          await(
-              20_000 + 60L * syncMs,
-              () -> {
-                // A reappointed master needs one round trip for its first lease.
-                await(300, target::mayWrite);
-                return cluster.topology().shards().size() == 1;
-              });
-        });
+    forEachSeed(() -> {
+      slowAllDisks();
+      SimSentinel asked = anySentinel();
+      assertThat(asked.core.requestReshard(1, asked.clockMs())).isEmpty();
+      SimCopy target = master("shard-0");
+      await(
+          20_000 + 60L * syncMs,
+          () -> {
+            // A reappointed master needs one round trip for its first lease.
+            await(300, target::mayWrite);
+            return cluster.topology().shards().size() == 1;
+          });
+    });
   }
 
   @Test
   void noMasterIsFencedWhileAllDisksStallInTurn() {
-    forEachSeed(
-        () -> {
-          Topology before = cluster.topology();
-          cluster.nodes.values().forEach(node -> node.diskHealth = DiskHealth.SLOW);
-          for (SimNode node : cluster.nodes.values()) {
-            node.syncMs = MAX_SYNC_MS;
-            cluster.world.runFor(400);
-          }
-          cluster.world.runFor(10_000);
-          assertThat(cluster.topology()).isEqualTo(before);
+    forEachSeed(() -> {
+      Topology before = cluster.topology();
+      cluster.nodes.values().forEach(node -> node.diskHealth = DiskHealth.SLOW);
+      for (SimNode node : cluster.nodes.values()) {
+        node.syncMs = MAX_SYNC_MS;
+        cluster.world.runFor(400);
+      }
+      cluster.world.runFor(10_000);
+      assertThat(cluster.topology()).isEqualTo(before);
 
-          SimNode hung = cluster.masterNode(SHARD);
-          hung.diskHealth = DiskHealth.STALLED;
-          awaitSuccessorOf(hung, 3_000);
-        });
+      SimNode hung = cluster.masterNode(SHARD);
+      hung.diskHealth = DiskHealth.STALLED;
+      awaitSuccessorOf(hung, 3_000);
+    });
   }
 
   @Test
   void noMasterIsFencedForStallingOnALargeWriteThatNoReplicaHasYet() {
-    forEachSeed(
-        () -> {
-          Topology before = cluster.topology();
-          SimNode stalled = cluster.masterNode(SHARD);
-          master(SHARD).largeWriteBytes = 50 << 20;
-          stalled.diskHealth = DiskHealth.STALLED;
-          cluster.world.runFor(3_000);
-          assertThat(master(SHARD).mayWrite()).isTrue();
-          assertThat(cluster.topology()).isEqualTo(before);
+    forEachSeed(() -> {
+      Topology before = cluster.topology();
+      SimNode stalled = cluster.masterNode(SHARD);
+      master(SHARD).largeWriteBytes = 50 << 20;
+      stalled.diskHealth = DiskHealth.STALLED;
+      cluster.world.runFor(3_000);
+      assertThat(master(SHARD).mayWrite()).isTrue();
+      assertThat(cluster.topology()).isEqualTo(before);
 
-          master(SHARD).largeWriteBytes = 0;
-          awaitSuccessorOf(stalled, 3_000);
-        });
+      master(SHARD).largeWriteBytes = 0;
+      awaitSuccessorOf(stalled, 3_000);
+    });
   }
 
   @Test
   void noMasterIsFencedWhenAllDisksFillUp() {
-    forEachSeed(
-        () -> {
-          Topology before = cluster.topology();
-          for (SimNode node : cluster.nodes.values()) {
-            node.diskHealth = DiskHealth.FAILED;
-            cluster.world.runFor(90);
-          }
-          cluster.world.runFor(2_000);
-          assertThat(cluster.topology()).isEqualTo(before);
+    forEachSeed(() -> {
+      Topology before = cluster.topology();
+      for (SimNode node : cluster.nodes.values()) {
+        node.diskHealth = DiskHealth.FAILED;
+        cluster.world.runFor(90);
+      }
+      cluster.world.runFor(2_000);
+      assertThat(cluster.topology()).isEqualTo(before);
 
-          SimNode old = cluster.masterNode(SHARD);
-          old.crash();
-          awaitSuccessorOf(old, 500);
-        });
+      SimNode old = cluster.masterNode(SHARD);
+      old.crash();
+      awaitSuccessorOf(old, 500);
+    });
   }
 
   @Test
   void aHandoverSkipsAReplicaWhoseDiskHasFailed() {
-    forEachSeed(
-        () -> {
-          SimNode old = cluster.masterNode(SHARD);
-          List<SimNode> replicas = replicaNodes();
-          SimNode failed = replicas.get(cluster.world.random.nextInt(replicas.size()));
-          failed.diskHealth = DiskHealth.FAILED;
-          cluster.world.runFor(2_000);
+    forEachSeed(() -> {
+      SimNode old = cluster.masterNode(SHARD);
+      List<SimNode> replicas = replicaNodes();
+      SimNode failed = replicas.get(cluster.world.random.nextInt(replicas.size()));
+      failed.diskHealth = DiskHealth.FAILED;
+      cluster.world.runFor(2_000);
 
-          assertThat(requestHandover()).isEqualTo(FailoverResult.STARTED);
-          awaitSuccessorOf(old, 1_000);
+      assertThat(requestHandover()).isEqualTo(FailoverResult.STARTED);
+      awaitSuccessorOf(old, 1_000);
 
-          assertThat(cluster.masterNode(SHARD)).isNotSameAs(failed);
-        });
+      assertThat(cluster.masterNode(SHARD)).isNotSameAs(failed);
+    });
   }
 
   @Test
   void aHandoverToAFailedDiskIsRefusedUnlessTheMastersDiskHasFailedToo() {
-    forEachSeed(
-        () -> {
-          SimNode old = cluster.masterNode(SHARD);
-          replicaNodes().forEach(node -> node.diskHealth = DiskHealth.FAILED);
-          cluster.world.runFor(2_000);
-          assertThat(requestHandover()).isEqualTo(FailoverResult.NO_GOOD_REPLICA);
+    forEachSeed(() -> {
+      SimNode old = cluster.masterNode(SHARD);
+      replicaNodes().forEach(node -> node.diskHealth = DiskHealth.FAILED);
+      cluster.world.runFor(2_000);
+      assertThat(requestHandover()).isEqualTo(FailoverResult.NO_GOOD_REPLICA);
 
-          old.diskHealth = DiskHealth.FAILED;
-          cluster.world.runFor(2_000);
-          assertThat(requestHandover()).isEqualTo(FailoverResult.STARTED);
-          awaitSuccessorOf(old, 1_000);
-        });
+      old.diskHealth = DiskHealth.FAILED;
+      cluster.world.runFor(2_000);
+      assertThat(requestHandover()).isEqualTo(FailoverResult.STARTED);
+      awaitSuccessorOf(old, 1_000);
+    });
   }
 
   private List<SimNode> replicaNodes() {
@@ -256,27 +248,25 @@ class SlowDisksSimTest {
 
   @Test
   void oneHungDiskDoesNotDelayAFailover() {
-    forEachSeed(
-        () -> {
-          anySentinel().slowDisk(60_000);
-          SimNode old = cluster.masterNode(SHARD);
-          old.crash();
-          awaitSuccessorOf(old, 500);
-        });
+    forEachSeed(() -> {
+      anySentinel().slowDisk(60_000);
+      SimNode old = cluster.masterNode(SHARD);
+      old.crash();
+      awaitSuccessorOf(old, 500);
+    });
   }
 
   @Test
   void aFailoverCompletesOnceFullJournalsHaveSpaceAgain() {
-    forEachSeed(
-        () -> {
-          slowAllDisks();
-          SimNode old = cluster.masterNode(SHARD);
-          old.crash();
-          cluster.world.runFor(cluster.world.random.nextInt(3 * syncMs));
-          sentinels.forEach(sentinel -> sentinel.slowDisk(SimSentinel.NEVER));
-          cluster.world.runFor(12_000);
-          sentinels.forEach(SimSentinel::healDisk);
-          awaitSuccessorOf(old, 3_000);
-        });
+    forEachSeed(() -> {
+      slowAllDisks();
+      SimNode old = cluster.masterNode(SHARD);
+      old.crash();
+      cluster.world.runFor(cluster.world.random.nextInt(3 * syncMs));
+      sentinels.forEach(sentinel -> sentinel.slowDisk(SimSentinel.NEVER));
+      cluster.world.runFor(12_000);
+      sentinels.forEach(SimSentinel::healDisk);
+      awaitSuccessorOf(old, 3_000);
+    });
   }
 }

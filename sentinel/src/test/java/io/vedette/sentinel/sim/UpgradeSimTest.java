@@ -383,10 +383,9 @@ class UpgradeSimTest {
       assertThat(journals()).as("seed " + seed).isEqualTo(before);
       assertThat(cluster.sentinels.values())
           .noneMatch(SimSentinel::isUp)
-          .allSatisfy(
-              it ->
-                  assertThat(it.failure)
-                      .contains(earlier.toString(), "level 4", "vedette upgrade finish"));
+          .allSatisfy(it ->
+              assertThat(it.failure)
+                  .contains(earlier.toString(), "level 4", "vedette upgrade finish"));
     }
   }
 

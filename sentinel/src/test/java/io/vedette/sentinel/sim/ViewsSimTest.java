@@ -79,12 +79,11 @@ class ViewsSimTest {
         .containsEntry("num-other-sentinels", "2");
     assertThat(views().replicas("shard-0").orElseThrow())
         .hasSize(2)
-        .allSatisfy(
-            replica ->
-                assertThat(replica)
-                    .containsEntry("flags", "slave")
-                    .containsEntry("master-link-status", "ok")
-                    .containsKeys("slave-repl-offset", "replica-announced", "slave-priority"));
+        .allSatisfy(replica ->
+            assertThat(replica)
+                .containsEntry("flags", "slave")
+                .containsEntry("master-link-status", "ok")
+                .containsKeys("slave-repl-offset", "replica-announced", "slave-priority"));
     assertThat(views().sentinels("shard-0").orElseThrow())
         .hasSize(2)
         .allSatisfy(peer -> assertThat(peer).containsKeys("last-hello-message", "voted-leader"));
@@ -127,11 +126,10 @@ class ViewsSimTest {
             "+slave-reconf-done",
             "+failover-end");
     assertThat(sentinel().events)
-        .anySatisfy(
-            event -> {
-              assertThat(event.name()).isEqualTo("+switch-master");
-              assertThat(event.payload()).matches("shard-1 node 10201 node 10[13]01");
-            });
+        .anySatisfy(event -> {
+          assertThat(event.name()).isEqualTo("+switch-master");
+          assertThat(event.payload()).matches("shard-1 node 10201 node 10[13]01");
+        });
     assertThat(views().masterAddress("shard-1").orElseThrow())
         .isNotEqualTo(new Endpoint("node", 10_201));
     assertThat(views().replicas("shard-1").orElseThrow())

@@ -99,11 +99,10 @@ class ZoneSimTest {
 
   private static boolean isWritable(Cluster cluster) {
     return cluster.topology().shards().stream()
-        .allMatch(
-            shard -> {
-              SimNode master = cluster.node(shard.master());
-              return !master.isPaused() && master.copies.get(shard.name()).mayWrite();
-            });
+        .allMatch(shard -> {
+          SimNode master = cluster.node(shard.master());
+          return !master.isPaused() && master.copies.get(shard.name()).mayWrite();
+        });
   }
 
   @Test

@@ -65,9 +65,8 @@ public final class WorkloadSampling {
       }
     }
     List<List<SampledCall>> replies = new ArrayList<>();
-    queries.forEach(
-        (proxy, query) ->
-            await(query, deadlineMs, "no samples from " + proxy.name()).ifPresent(replies::add));
+    queries.forEach((proxy, query) ->
+        await(query, deadlineMs, "no samples from " + proxy.name()).ifPresent(replies::add));
     return replies.isEmpty()
         ? Optional.empty()
         : Optional.of(replies.stream().flatMap(List::stream).toList());
@@ -92,12 +91,11 @@ public final class WorkloadSampling {
 
   private <T> Future<T> start(Address at, SampleQuery<T> query) {
     FutureTask<T> task =
-        new FutureTask<>(
-            () -> {
-              try (RespClient client = RespClient.connect(at, timeoutMs, inventory.access())) {
-                return query.run(client.withBytes());
-              }
-            });
+        new FutureTask<>(() -> {
+          try (RespClient client = RespClient.connect(at, timeoutMs, inventory.access())) {
+            return query.run(client.withBytes());
+          }
+        });
     Thread.startVirtualThread(task);
     return task;
   }

@@ -140,9 +140,8 @@ final class CertificatesCommand implements Callable<Integer> {
     return Stream.of(AuthorityFiles.RotationStep.values())
         .filter(step -> step.name().equalsIgnoreCase(rotationStep))
         .findAny()
-        .orElseThrow(
-            () ->
-                new ParameterException(
-                    spec.commandLine(), "--rotate-ca must be start, switch or finish"));
+        .orElseThrow(() ->
+            new ParameterException(
+                spec.commandLine(), "--rotate-ca must be start, switch or finish"));
   }
 }

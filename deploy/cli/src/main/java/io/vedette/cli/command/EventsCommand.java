@@ -148,10 +148,8 @@ final class EventsCommand implements Runnable {
     Map<String, Object> fields = new LinkedHashMap<>();
     event
         .fields()
-        .forEach(
-            (name, value) ->
-                fields.put(
-                    name, value instanceof Reply.Number(long number) ? number : value.text()));
+        .forEach((name, value) ->
+            fields.put(name, value instanceof Reply.Number(long number) ? number : value.text()));
     return fields;
   }
 

@@ -136,13 +136,12 @@ final class JoinCommand implements Callable<Integer> {
   private static void report(JoinState state) {
     if (state instanceof JoinState.NodesLost(List<String> nodes)) {
       System.out.println("joined, but the cluster is not ready:");
-      nodes.forEach(
-          node ->
-              tell(
-                  node
-                      + " is unreachable; start it, or replace its copies with 'vedette leave "
-                      + node
-                      + "'"));
+      nodes.forEach(node ->
+          tell(
+              node
+                  + " is unreachable; start it, or replace its copies with 'vedette leave "
+                  + node
+                  + "'"));
       return;
     }
     if (state instanceof JoinState.Voting(GroupView group)) {

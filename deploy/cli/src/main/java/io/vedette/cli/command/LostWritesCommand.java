@@ -228,16 +228,15 @@ final class LostWritesCommand implements Callable<Integer> {
       Map<LostWriteStatus, Long> counts = new EnumMap<>(LostWriteStatus.class);
       choice
           .survey(present)
-          .show(
-              (file, write, today, value) -> {
-                counts.merge(today, 1L, Long::sum);
-                if (json) {
-                  System.out.print(before + Json.write(json(file, write, today, value)));
-                  before = ",\n ";
-                } else {
-                  System.out.println(line(write, today, value));
-                }
-              });
+          .show((file, write, today, value) -> {
+            counts.merge(today, 1L, Long::sum);
+            if (json) {
+              System.out.print(before + Json.write(json(file, write, today, value)));
+              before = ",\n ";
+            } else {
+              System.out.println(line(write, today, value));
+            }
+          });
       present.map(Choice.Present::database).ifPresent(DatabaseClient::close);
       if (json) {
         System.out.println(before.equals("[") ? "[]" : "]");

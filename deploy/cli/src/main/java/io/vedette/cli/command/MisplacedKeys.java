@@ -47,10 +47,9 @@ final class MisplacedKeys {
     List<String> findings =
         view.shards().stream()
             .filter(shard -> !shard.slots().isEmpty())
-            .flatMap(
-                shard ->
-                    new MisplacedKeys(shard, view.placement(), progress)
-                        .find(view.inventory().access(), mastersCheck).stream())
+            .flatMap(shard ->
+                new MisplacedKeys(shard, view.placement(), progress)
+                    .find(view.inventory().access(), mastersCheck).stream())
             .toList();
     ClusterException.require(
         findings.isEmpty(),

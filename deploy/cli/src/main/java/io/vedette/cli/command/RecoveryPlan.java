@@ -185,10 +185,9 @@ final class RecoveryPlan {
     return running.stream()
         .filter(copy -> choice == null || copy.node().equals(choice))
         .max(Holding.AGE)
-        .orElseThrow(
-            () ->
-                new ClusterException(
-                    "--promote: " + choice + " has no running copy of " + shard.name()));
+        .orElseThrow(() ->
+            new ClusterException(
+                "--promote: " + choice + " has no running copy of " + shard.name()));
   }
 
   private void promote(BlockedShard shard, Holding copy, List<String> down) {

@@ -73,11 +73,10 @@ final class StandbyOptions {
       ArchivedCut cut =
           new ArchiveTail(storage)
               .newestCut(SiteRecords.read(storage).primary())
-              .orElseThrow(
-                  () ->
-                      new ClusterException(
-                          storage
-                              + " contains no archive yet; on the primary, set backup-destination to it and backup-archive to yes, and wait for the first backup"));
+              .orElseThrow(() ->
+                  new ClusterException(
+                      storage
+                          + " contains no archive yet; on the primary, set backup-destination to it and backup-archive to yes, and wait for the first backup"));
       return Optional.of(cut.shards().size());
     } catch (IOException e) {
       throw new ClusterException("cannot read " + storage + ": " + e.getMessage(), e);

@@ -220,26 +220,24 @@ final class StatusReport {
           .append('\n');
     }
     view.upgrade()
-        .ifPresent(
-            upgrade -> {
-              out.append("upgrade    ").append(upgrade.summary()).append('\n');
-              upgrade
-                  .waitingFor()
-                  .forEach(line -> out.append("           waiting: ").append(line).append('\n'));
-            });
+        .ifPresent(upgrade -> {
+          out.append("upgrade    ").append(upgrade.summary()).append('\n');
+          upgrade
+              .waitingFor()
+              .forEach(line -> out.append("           waiting: ").append(line).append('\n'));
+        });
     if (view.placement().hasRules()) {
       out.append("together   ").append(String.join(" ", view.placement().rules())).append('\n');
     }
     overrides(view)
-        .forEach(
-            (name, value) ->
-                out.append("override   " + name + " " + ConfigTokenizer.quoteIfNeeded(value))
-                    .append(
-                        name.equals(SettingOverrides.PASSWORD)
-                            ? "  (the files' value is ignored: "
-                                + SettingOverrides.PASSWORD_ADVICE
-                                + ")\n"
-                            : "  (from CONFIG SET, in place of the files' value)\n"));
+        .forEach((name, value) ->
+            out.append("override   " + name + " " + ConfigTokenizer.quoteIfNeeded(value))
+                .append(
+                    name.equals(SettingOverrides.PASSWORD)
+                        ? "  (the files' value is ignored: "
+                            + SettingOverrides.PASSWORD_ADVICE
+                            + ")\n"
+                        : "  (from CONFIG SET, in place of the files' value)\n"));
     view.notices()
         .firstExpiry()
         .ifPresent(text -> out.append("tls        ").append(text).append('\n'));
@@ -277,11 +275,10 @@ final class StatusReport {
     }
     Set<ProblemCode> urgent =
         problems.stream()
-            .filter(
-                it ->
-                    it.severity() == Severity.CRITICAL
-                        || it.code() == ProblemCode.PROCESS_REFUSED
-                        || missing.contains(it.sentence()))
+            .filter(it ->
+                it.severity() == Severity.CRITICAL
+                    || it.code() == ProblemCode.PROCESS_REFUSED
+                    || missing.contains(it.sentence()))
             .map(it -> it.rootCause(problems))
             .collect(Collectors.toSet());
     Map<Boolean, List<Problem>> byUrgency =

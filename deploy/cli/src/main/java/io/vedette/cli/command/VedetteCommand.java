@@ -74,21 +74,19 @@ public final class VedetteCommand implements Runnable {
 
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new VedetteCommand());
-    line.setExecutionExceptionHandler(
-        (e, _, _) -> {
-          if (e instanceof ClusterException failure) {
-            return failure.report();
-          }
-          throw e;
-        });
+    line.setExecutionExceptionHandler((e, _, _) -> {
+      if (e instanceof ClusterException failure) {
+        return failure.report();
+      }
+      throw e;
+    });
     IParameterExceptionHandler standard = line.getParameterExceptionHandler();
-    line.setParameterExceptionHandler(
-        (e, arguments) ->
-            e instanceof UnmatchedArgumentException unmatched
-                    && e.getCommandLine() == line
-                    && !unmatched.isUnknownOption()
-                ? CommandSuggestions.reportUnknown(line, unmatched.getUnmatched().getFirst())
-                : standard.handleParseException(e, arguments));
+    line.setParameterExceptionHandler((e, arguments) ->
+        e instanceof UnmatchedArgumentException unmatched
+                && e.getCommandLine() == line
+                && !unmatched.isUnknownOption()
+            ? CommandSuggestions.reportUnknown(line, unmatched.getUnmatched().getFirst())
+            : standard.handleParseException(e, arguments));
     addStandardOptions(line, "Vedette " + Usage.version());
     return line;
   }

@@ -27,14 +27,13 @@ record CertifiedNames(List<String> names) {
         .filter(name -> HostNames.isLocal(route) || !HostNames.isLocal(name))
         .filter(isOwn)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new ClusterException(
-                    "no name in host.crt ("
-                        + String.join(", ", names)
-                        + ") resolves to this machine; specify one with --host, or add "
-                        + route
-                        + " to the certificate with 'vedette certificates'"));
+        .orElseThrow(() ->
+            new ClusterException(
+                "no name in host.crt ("
+                    + String.join(", ", names)
+                    + ") resolves to this machine; specify one with --host, or add "
+                    + route
+                    + " to the certificate with 'vedette certificates'"));
   }
 
   /** Returns whether a client that verifies host names can connect to this host. */

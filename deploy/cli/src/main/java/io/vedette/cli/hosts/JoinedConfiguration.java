@@ -95,14 +95,13 @@ record JoinedConfiguration(
         .filter(words -> words.size() > 1 && words.getFirst().equalsIgnoreCase(directive))
         .map(words -> words.subList(1, words.size()))
         .reduce((_, last) -> last)
-        .orElseThrow(
-            () ->
-                new ClusterException(
-                    "cannot copy the configuration of "
-                        + theirs.host()
-                        + ": its file does not set '"
-                        + directive
-                        + "'"));
+        .orElseThrow(() ->
+            new ClusterException(
+                "cannot copy the configuration of "
+                    + theirs.host()
+                    + ": its file does not set '"
+                    + directive
+                    + "'"));
   }
 
   private String bind(List<String> words) {

@@ -95,9 +95,8 @@ final class CompatibilityCheck {
     }
     source
         .sampleModuleKeys(databases)
-        .forEach(
-            (type, key) ->
-                data.add("the values of module '" + type + "', such as key " + Latin1.quoted(key)));
+        .forEach((type, key) ->
+            data.add("the values of module '" + type + "', such as key " + Latin1.quoted(key)));
     return data;
   }
 
@@ -141,13 +140,12 @@ final class CompatibilityCheck {
 
   private static String describe(SortedMap<String, Long> calls) {
     return calls.entrySet().stream()
-        .map(
-            call ->
-                String.format(
-                    Locale.ROOT,
-                    "%s (%,d calls)",
-                    call.getKey().toUpperCase(Locale.ROOT),
-                    call.getValue()))
+        .map(call ->
+            String.format(
+                Locale.ROOT,
+                "%s (%,d calls)",
+                call.getKey().toUpperCase(Locale.ROOT),
+                call.getValue()))
         .collect(Collectors.joining(", "));
   }
 }

@@ -88,12 +88,11 @@ final class ImportChecks {
           .filter(Reply.Failure.class::isInstance)
           .map(Reply::text)
           .findFirst()
-          .or(
-              () ->
-                  replies.getLast().items().stream()
-                          .anyMatch(info -> info.text().contains("master_repl_offset:"))
-                      ? Optional.empty()
-                      : Optional.of(master.endpoint() + " reports no replication offset"));
+          .or(() ->
+              replies.getLast().items().stream()
+                      .anyMatch(info -> info.text().contains("master_repl_offset:"))
+                  ? Optional.empty()
+                  : Optional.of(master.endpoint() + " reports no replication offset"));
     }
   }
 }

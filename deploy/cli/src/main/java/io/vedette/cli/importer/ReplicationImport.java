@@ -169,11 +169,10 @@ final class ReplicationImport implements StreamImport.Target, AutoCloseable {
               List.of(key.database(), master.slotOf(key.name())), _ -> new ArrayList<>())
           .add(key.name());
     }
-    byDatabaseAndSlot.forEach(
-        (place, names) ->
-            names.stream()
-                .gather(Gatherers.windowFixed(StaleKeys.MAX_KEYS_PER_READ))
-                .forEach(batch -> copyAgain(staleKeys, place.getFirst(), batch)));
+    byDatabaseAndSlot.forEach((place, names) ->
+        names.stream()
+            .gather(Gatherers.windowFixed(StaleKeys.MAX_KEYS_PER_READ))
+            .forEach(batch -> copyAgain(staleKeys, place.getFirst(), batch)));
     writer.drain();
   }
 

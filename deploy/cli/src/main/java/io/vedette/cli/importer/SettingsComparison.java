@@ -71,10 +71,9 @@ final class SettingsComparison {
     if (present.isEmpty() && !wanted.isEmpty()) {
       return List.of(new Uncopyable(unreadable("the users", "target", target.users())));
     }
-    wanted.forEach(
-        (name, versions) ->
-            findings.addAll(
-                compareUser(name, versions, present.get(name), reservedUsers.contains(name))));
+    wanted.forEach((name, versions) ->
+        findings.addAll(
+            compareUser(name, versions, present.get(name), reservedUsers.contains(name))));
     return findings.stream().distinct().toList();
   }
 

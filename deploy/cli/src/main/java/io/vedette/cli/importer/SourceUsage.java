@@ -54,15 +54,13 @@ record SourceUsage(List<CommandChannel> masters) {
       if (fields.isEmpty()) {
         return Optional.empty();
       }
-      fields.forEach(
-          (field, text) -> {
-            String name =
-                field.substring(STATISTIC.length()).split("\\|")[0].toLowerCase(Locale.ROOT);
-            long successes = number(text, "calls") - number(text, "failed_calls");
-            if (successes > 0 && !ADMINISTRATIVE.matcher(name).matches()) {
-              calls.merge(name, successes, Long::sum);
-            }
-          });
+      fields.forEach((field, text) -> {
+        String name = field.substring(STATISTIC.length()).split("\\|")[0].toLowerCase(Locale.ROOT);
+        long successes = number(text, "calls") - number(text, "failed_calls");
+        if (successes > 0 && !ADMINISTRATIVE.matcher(name).matches()) {
+          calls.merge(name, successes, Long::sum);
+        }
+      });
     }
     return Optional.of(calls);
   }

@@ -49,16 +49,15 @@ public final class EscapedText {
       bytes.chars().forEach(one -> put(one < 0x80 ? one : -1, (char) one, shown));
     } else {
       text.codePoints()
-          .forEach(
-              one -> {
-                if (isVisible(one)) {
-                  put(one, (char) 0, shown);
-                } else {
-                  for (byte part : Character.toString(one).getBytes(StandardCharsets.UTF_8)) {
-                    put(-1, (char) (part & 0xFF), shown);
-                  }
-                }
-              });
+          .forEach(one -> {
+            if (isVisible(one)) {
+              put(one, (char) 0, shown);
+            } else {
+              for (byte part : Character.toString(one).getBytes(StandardCharsets.UTF_8)) {
+                put(-1, (char) (part & 0xFF), shown);
+              }
+            }
+          });
     }
     boolean isWord =
         !bytes.isEmpty() && shown.indexOf("\\") < 0 && shown.chars().noneMatch(c -> c == ' ');

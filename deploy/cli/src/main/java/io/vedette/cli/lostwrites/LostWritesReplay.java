@@ -59,27 +59,24 @@ public final class LostWritesReplay {
     Set<String> names = new TreeSet<>();
     Set<String> changed = new HashSet<>();
     boolean isExactlyOnce = hasExactlyOnceWrites();
-    survey.show(
-        (file, write, today, _) -> {
-          keyless += today == LostWriteStatus.KEYLESS ? 1 : 0;
-          resent += today == LostWriteStatus.RESENT ? 1 : 0;
-          // A value that matches now no longer matches once an earlier write is replayed.
-          boolean isUndone =
-              today == LostWriteStatus.SAME && write.places().stream().anyMatch(changed::contains);
-          if (today.isReplayable() || isUndone) {
-            changed.addAll(write.places());
-            wanted.computeIfAbsent(file, _ -> new BitSet()).set(write.number());
-          }
-          // A file of release 0.10 or earlier does not list the writes that were resent.
-          boolean mayBeResent =
-              isExactlyOnce
-                  && file.head().repeatedPosition() == 0
-                  && !file.head().isLostToOtherSite();
-          if (today.isContested() || mayBeResent && today.isReplayable()) {
-            contested.addAll(write.places());
-            names.addAll(write.keys());
-          }
-        });
+    survey.show((file, write, today, _) -> {
+      keyless += today == LostWriteStatus.KEYLESS ? 1 : 0;
+      resent += today == LostWriteStatus.RESENT ? 1 : 0;
+      // A value that matches now no longer matches once an earlier write is replayed.
+      boolean isUndone =
+          today == LostWriteStatus.SAME && write.places().stream().anyMatch(changed::contains);
+      if (today.isReplayable() || isUndone) {
+        changed.addAll(write.places());
+        wanted.computeIfAbsent(file, _ -> new BitSet()).set(write.number());
+      }
+      // A file of release 0.10 or earlier does not list the writes that were resent.
+      boolean mayBeResent =
+          isExactlyOnce && file.head().repeatedPosition() == 0 && !file.head().isLostToOtherSite();
+      if (today.isContested() || mayBeResent && today.isReplayable()) {
+        contested.addAll(write.places());
+        names.addAll(write.keys());
+      }
+    });
     if (!contested.isEmpty() && overwrites.test(names)) {
       contested.clear();
     }
@@ -109,17 +106,16 @@ public final class LostWritesReplay {
   private void replayFile(LostWritesFile file, BitSet wanted, Set<String> contested) {
     try (ReplayedWrites done = LostWritesReport.played(file)) {
       done.open();
-      file.each(
-          write -> {
-            if (!wanted.get(write.number())) {
-              return;
-            }
-            if (write.places().stream().anyMatch(contested::contains)) {
-              left++;
-              return;
-            }
-            replay(write, done);
-          });
+      file.each(write -> {
+        if (!wanted.get(write.number())) {
+          return;
+        }
+        if (write.places().stream().anyMatch(contested::contains)) {
+          left++;
+          return;
+        }
+        replay(write, done);
+      });
     } catch (IOException | UncheckedIOException e) {
       throw new ClusterException(
           "cannot record which writes of " + file.path() + " are replayed: " + e.getMessage(), e);

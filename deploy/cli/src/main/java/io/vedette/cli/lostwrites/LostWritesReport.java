@@ -60,17 +60,16 @@ public final class LostWritesReport {
     this.newer = newer;
     this.nowMs = nowMs;
     for (LostWritesFile file : files) {
-      file.each(
-          write -> {
-            int index = next++;
-            if (LostWriteCheck.replacesAll(write)) {
-              write.places().forEach(place -> replaced.put(place, index));
-            }
-            if (LostWriteCheck.setsExpiry(write)) {
-              long expiresAtMs = LostWriteCheck.expiresAtMs(write);
-              write.places().forEach(place -> expiring.put(place, expiresAtMs));
-            }
-          });
+      file.each(write -> {
+        int index = next++;
+        if (LostWriteCheck.replacesAll(write)) {
+          write.places().forEach(place -> replaced.put(place, index));
+        }
+        if (LostWriteCheck.setsExpiry(write)) {
+          long expiresAtMs = LostWriteCheck.expiresAtMs(write);
+          write.places().forEach(place -> expiring.put(place, expiresAtMs));
+        }
+      });
     }
   }
 
@@ -85,21 +84,19 @@ public final class LostWritesReport {
     for (LostWritesFile file : files) {
       ReplayedWrites played = played(file);
       ResentWrites resent = ResentWrites.of(file, newer);
-      file.each(
-          write -> {
-            int index = next++;
-            if (!isWanted(write)) {
-              return;
-            }
-            boolean full = pending.size() == QUERY_BATCH_SIZE;
-            if (full
-                || !pending.isEmpty() && pending.getLast().write.database() != write.database()) {
-              tell(listener);
-            }
-            pending.add(
-                new Pending(
-                    file, write, known(write, index, played, resent), resent.wasInFlight(write)));
-          });
+      file.each(write -> {
+        int index = next++;
+        if (!isWanted(write)) {
+          return;
+        }
+        boolean full = pending.size() == QUERY_BATCH_SIZE;
+        if (full || !pending.isEmpty() && pending.getLast().write.database() != write.database()) {
+          tell(listener);
+        }
+        pending.add(
+            new Pending(
+                file, write, known(write, index, played, resent), resent.wasInFlight(write)));
+      });
     }
     tell(listener);
   }

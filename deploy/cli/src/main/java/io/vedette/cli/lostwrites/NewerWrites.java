@@ -53,14 +53,13 @@ public final class NewerWrites {
   private Optional<Set<String>> read(LostWritesFile file) {
     return masters
         .apply(file)
-        .flatMap(
-            master -> {
-              try (RespClient client = RespClient.connect(master, TIMEOUT_MS, access)) {
-                return read(client.withBytes(), file.head().sharedBytes());
-              } catch (IOException | AofException e) {
-                return Optional.empty();
-              }
-            });
+        .flatMap(master -> {
+          try (RespClient client = RespClient.connect(master, TIMEOUT_MS, access)) {
+            return read(client.withBytes(), file.head().sharedBytes());
+          } catch (IOException | AofException e) {
+            return Optional.empty();
+          }
+        });
   }
 
   private static Optional<Set<String>> read(RespClient client, long sharedBytes)

@@ -23,12 +23,11 @@ final class ResentWrites {
     ResentWrites resent = new ResentWrites();
     file.repeated().forEach(range -> resent.rangesByFirst.put(range.first(), range));
     if (!resent.rangesByFirst.isEmpty()) {
-      file.each(
-          write ->
-              resent
-                  .groupOf(write)
-                  .filter(_ -> newer.has(file, write).orElse(true))
-                  .ifPresent(resent.resentGroups::add));
+      file.each(write ->
+          resent
+              .groupOf(write)
+              .filter(_ -> newer.has(file, write).orElse(true))
+              .ifPresent(resent.resentGroups::add));
     }
     return resent;
   }

@@ -85,11 +85,10 @@ public final class PointInTimeRecovery implements AutoCloseable {
     }
     List<BackupInventory.Entry> backups = archive.backups();
     backups.stream()
-        .filter(
-            one ->
-                one.startMs() <= timeMs
-                    && !one.isIntact()
-                    && one.state() != BackupInventory.State.INCOMPLETE)
+        .filter(one ->
+            one.startMs() <= timeMs
+                && !one.isIntact()
+                && one.state() != BackupInventory.State.INCOMPLETE)
         .forEach(one -> log.accept("warning: " + one.path() + " " + one.problem()));
     ReplayMemory memory = ReplayMemory.ofThisMachine();
     for (int i = 0; checksMemory && i < cut.shards().size(); i++) {

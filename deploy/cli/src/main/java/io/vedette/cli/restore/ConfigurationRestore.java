@@ -53,13 +53,12 @@ final class ConfigurationRestore {
   List<Change> changes(String ownUser) {
     List<Change> changes = new ArrayList<>();
     if (options.has(RestoreOptions.Flag.SETTINGS)) {
-      settings.forEach(
-          (name, value) ->
-              changes.add(
-                  new Change(
-                      "the setting " + name,
-                      List.of("CONFIG", "SET", name, ByteStrings.encode(value)),
-                      name.startsWith("min-") || name.startsWith("confirm-"))));
+      settings.forEach((name, value) ->
+          changes.add(
+              new Change(
+                  "the setting " + name,
+                  List.of("CONFIG", "SET", name, ByteStrings.encode(value)),
+                  name.startsWith("min-") || name.startsWith("confirm-"))));
     }
     if (options.has(RestoreOptions.Flag.USERS)) {
       for (String line : users) {

@@ -26,10 +26,9 @@ record ExistingData(ReconnectingClient target, KeyPlacement placement, Optional<
   /** Throws if the target has data that the restore would replace. */
   void requireNone() {
     if (pattern.isPresent()) {
-      forMatchingKeys(
-          (_, keys) -> {
-            throw refusal("keys that match the pattern, such as " + Latin1.quoted(keys.getFirst()));
-          });
+      forMatchingKeys((_, keys) -> {
+        throw refusal("keys that match the pattern, such as " + Latin1.quoted(keys.getFirst()));
+      });
       return;
     }
     long keys = target.keyCount();
@@ -78,15 +77,14 @@ record ExistingData(ReconnectingClient target, KeyPlacement placement, Optional<
   /** Returns whether the scan found any key. */
   private boolean deleteMatchingKeys(ParallelKeyWriter writer) {
     AtomicBoolean hasFound = new AtomicBoolean();
-    forMatchingKeys(
-        (database, keys) -> {
-          for (String key : keys) {
-            if (database != 0 || !key.equals(RestoreMarker.KEY)) {
-              hasFound.set(true);
-              writer.write(database, DumpedKey.missing(key));
-            }
-          }
-        });
+    forMatchingKeys((database, keys) -> {
+      for (String key : keys) {
+        if (database != 0 || !key.equals(RestoreMarker.KEY)) {
+          hasFound.set(true);
+          writer.write(database, DumpedKey.missing(key));
+        }
+      }
+    });
     writer.drain();
     return hasFound.get();
   }
@@ -94,17 +92,15 @@ record ExistingData(ReconnectingClient target, KeyPlacement placement, Optional<
   /** Returns the memory that the keys that match the pattern use, by slot. */
   long[] matchingBytes() {
     long[] bytes = new long[Slots.COUNT];
-    forMatchingKeys(
-        (database, keys) -> {
-          List<Reply> sizes =
-              target.ask(
-                  database, keys.stream().map(key -> List.of("MEMORY", "USAGE", key)).toList());
-          for (int i = 0; i < keys.size(); i++) {
-            if (sizes.get(i) instanceof Reply.Number(long size)) {
-              bytes[placement.slotOf(Latin1.bytes(keys.get(i)))] += size;
-            }
-          }
-        });
+    forMatchingKeys((database, keys) -> {
+      List<Reply> sizes =
+          target.ask(database, keys.stream().map(key -> List.of("MEMORY", "USAGE", key)).toList());
+      for (int i = 0; i < keys.size(); i++) {
+        if (sizes.get(i) instanceof Reply.Number(long size)) {
+          bytes[placement.slotOf(Latin1.bytes(keys.get(i)))] += size;
+        }
+      }
+    });
     return bytes;
   }
 

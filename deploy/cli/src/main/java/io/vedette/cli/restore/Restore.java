@@ -202,19 +202,18 @@ public final class Restore implements AutoCloseable {
   private void writeKeys(RestorePlan plan, TargetLimits limits) {
     ImportProgress progress = new ImportProgress(plan.keys());
     try (var _ = showProgress(() -> "restoring: " + progress.text())) {
-      plan.forEachFile(
-          survey -> {
-            try (ParallelKeyWriter writer = newWriter(limits)) {
-              RdbReader reader =
-                  new RdbReader(
-                      new SnapshotImport(
-                          writer, plan.filter(survey), options.modules(), progress, log));
-              if (!survey.file.read(reader, false).equals(survey.fingerprint)) {
-                throw new ClusterException(survey.file.name() + " changed during the restore");
-              }
-              writer.drain();
-            }
-          });
+      plan.forEachFile(survey -> {
+        try (ParallelKeyWriter writer = newWriter(limits)) {
+          RdbReader reader =
+              new RdbReader(
+                  new SnapshotImport(
+                      writer, plan.filter(survey), options.modules(), progress, log));
+          if (!survey.file.read(reader, false).equals(survey.fingerprint)) {
+            throw new ClusterException(survey.file.name() + " changed during the restore");
+          }
+          writer.drain();
+        }
+      });
     }
   }
 

@@ -57,21 +57,20 @@ final class RestoreChecks {
    * @param libraries the source code, by name
    */
   static void requireLibraries(ReconnectingClient target, Map<String, String> libraries) {
-    libraries.forEach(
-        (name, source) -> {
-          // A full target refuses the command until its data is deleted.
-          if (target.call("FUNCTION", "LOAD", "REPLACE", dryRun(source))
-                  instanceof Reply.Failure failure
-              && !failure.text().contains(UNDEFINED_VARIABLE)
-              && !failure.is(ErrorCode.OOM)) {
-            throw new ClusterException(
-                target.endpoint()
-                    + " cannot load the function library '"
-                    + name
-                    + "' (to restore only the keys, use --match '*'): "
-                    + failure.text());
-          }
-        });
+    libraries.forEach((name, source) -> {
+      // A full target refuses the command until its data is deleted.
+      if (target.call("FUNCTION", "LOAD", "REPLACE", dryRun(source))
+              instanceof Reply.Failure failure
+          && !failure.text().contains(UNDEFINED_VARIABLE)
+          && !failure.is(ErrorCode.OOM)) {
+        throw new ClusterException(
+            target.endpoint()
+                + " cannot load the function library '"
+                + name
+                + "' (to restore only the keys, use --match '*'): "
+                + failure.text());
+      }
+    });
   }
 
   /** Wraps the code in a function, because it may end with a return statement. */

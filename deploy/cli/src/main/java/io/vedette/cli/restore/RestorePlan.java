@@ -111,19 +111,18 @@ final class RestorePlan {
 
   private void collectCode(FileSurvey survey, Consumer<String> log) {
     pendingCode.addAll(survey.scripts);
-    survey.libraries.forEach(
-        (name, source) -> {
-          if (libraries.computeIfAbsent(name, _ -> source).equals(source)) {
-            pendingCode.add(source);
-          } else {
-            log.accept(
-                "warning: skipping the library '"
-                    + name
-                    + "' of "
-                    + survey.file.name()
-                    + ", because an earlier file has another version");
-          }
-        });
+    survey.libraries.forEach((name, source) -> {
+      if (libraries.computeIfAbsent(name, _ -> source).equals(source)) {
+        pendingCode.add(source);
+      } else {
+        log.accept(
+            "warning: skipping the library '"
+                + name
+                + "' of "
+                + survey.file.name()
+                + ", because an earlier file has another version");
+      }
+    });
   }
 
   /** Applies an action to the survey of every file, to several of them at a time. */

@@ -69,10 +69,9 @@ class CliReferenceTest {
 
   private boolean isConnectionOption(OptionSpec option) {
     return connectionOptions.stream()
-        .anyMatch(
-            shared ->
-                Arrays.equals(shared.names(), option.names())
-                    && Arrays.equals(shared.description(), option.description()));
+        .anyMatch(shared ->
+            Arrays.equals(shared.names(), option.names())
+                && Arrays.equals(shared.description(), option.description()));
   }
 
   private static List<OptionSpec> listedOptions(CommandLine command) {

@@ -101,11 +101,10 @@ class CommandLineTest {
   void cliSendsEverythingAfterItsOptionsUnchanged() throws IOException {
     List<String> received = new CopyOnWriteArrayList<>();
     try (ScriptedProcess server = new ScriptedProcess()) {
-      server.answer(
-          command -> {
-            received.add(command);
-            return command.equals("bad") ? new ScriptedProcess.ErrorReply("ERR") : "OK";
-          });
+      server.answer(command -> {
+        received.add(command);
+        return command.equals("bad") ? new ScriptedProcess.ErrorReply("ERR") : "OK";
+      });
       String cli = "cli --pass= -p " + server.address().port();
       String command = "rpush é -1 --help -- @pom.xml @@a -p";
       assertThat(VedetteCommand.execute((cli + " -n 2 --raw " + command).split(" "))).isZero();

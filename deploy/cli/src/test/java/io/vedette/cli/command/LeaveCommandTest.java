@@ -34,17 +34,16 @@ class LeaveCommandTest {
   /** The third request is the first that comes too late for a refusal to be ignored. */
   @Test
   void succeedsIfTheSentinelIsRemovedJustBeforeARetry() {
-    sentinel.answerAsSentinel(
-        command -> {
-          if (command.startsWith("SENTINEL LEAVE")) {
-            return requests.incrementAndGet() < 3
-                ? "OK"
-                : new ErrorReply("ERR no such node: sentinel-2");
-          }
-          return requests.get() < 3
-              ? topologyWithVoters(1, "sentinel-1", "sentinel-2")
-              : topologyWithVoters(2, "sentinel-1");
-        });
+    sentinel.answerAsSentinel(command -> {
+      if (command.startsWith("SENTINEL LEAVE")) {
+        return requests.incrementAndGet() < 3
+            ? "OK"
+            : new ErrorReply("ERR no such node: sentinel-2");
+      }
+      return requests.get() < 3
+          ? topologyWithVoters(1, "sentinel-1", "sentinel-2")
+          : topologyWithVoters(2, "sentinel-1");
+    });
     assertThat(leave("sentinel-2")).isZero();
   }
 
@@ -52,16 +51,15 @@ class LeaveCommandTest {
   void aSilentSentinelIsAskedOnce() throws IOException {
     try (ScriptedProcess silent = new ScriptedProcess()) {
       processes.add(silent.entry("sentinel", "sentinel-2", false));
-      sentinel.answerAsSentinel(
-          command -> {
-            if (command.startsWith("SENTINEL LEAVE")) {
-              requests.incrementAndGet();
-              return "OK";
-            }
-            return requests.get() == 0
-                ? topologyWithVoters(1, "sentinel-1", "sentinel-2")
-                : topologyWithVoters(2, "sentinel-1");
-          });
+      sentinel.answerAsSentinel(command -> {
+        if (command.startsWith("SENTINEL LEAVE")) {
+          requests.incrementAndGet();
+          return "OK";
+        }
+        return requests.get() == 0
+            ? topologyWithVoters(1, "sentinel-1", "sentinel-2")
+            : topologyWithVoters(2, "sentinel-1");
+      });
       assertThat(leave("sentinel-2")).isZero();
       assertThat(silent.connections()).isOne();
     }
@@ -69,11 +67,10 @@ class LeaveCommandTest {
 
   @Test
   void failsIfTheRequestIsRefusedAndTheSentinelIsStillAMember() {
-    sentinel.answerAsSentinel(
-        command ->
-            command.startsWith("SENTINEL LEAVE")
-                ? new ErrorReply("NOPERM this user cannot remove a sentinel")
-                : topologyWithVoters(1, "sentinel-1", "sentinel-2"));
+    sentinel.answerAsSentinel(command ->
+        command.startsWith("SENTINEL LEAVE")
+            ? new ErrorReply("NOPERM this user cannot remove a sentinel")
+            : topologyWithVoters(1, "sentinel-1", "sentinel-2"));
     assertThat(leave("sentinel-2")).isOne();
   }
 
@@ -81,15 +78,14 @@ class LeaveCommandTest {
   void succeedsIfALostNodeIsRemovedJustBeforeTheRequest() {
     List<Object> self = sentinel.entry("sentinel", "sentinel-1", true);
     List<Object> lost = node.entry("node", "node-2", false);
-    sentinel.answerAsSentinel(
-        command -> {
-          if (command.equals("SENTINEL TOPOLOGY")) {
-            return List.of("processes", requests.get() == 0 ? List.of(self, lost) : List.of(self));
-          }
-          requests.incrementAndGet();
-          return new ErrorReply(
-              command.contains("LEAVE") ? "ERR no such node: node-2" : "ERR node-2 is not leaving");
-        });
+    sentinel.answerAsSentinel(command -> {
+      if (command.equals("SENTINEL TOPOLOGY")) {
+        return List.of("processes", requests.get() == 0 ? List.of(self, lost) : List.of(self));
+      }
+      requests.incrementAndGet();
+      return new ErrorReply(
+          command.contains("LEAVE") ? "ERR no such node: node-2" : "ERR node-2 is not leaving");
+    });
     assertThat(leave("node-2")).isZero();
     assertThat(leave("node-9")).as("a name that the cluster does not know").isOne();
   }

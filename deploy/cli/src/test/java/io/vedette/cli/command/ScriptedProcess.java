@@ -39,17 +39,16 @@ final class ScriptedProcess implements AutoCloseable {
 
   /** Answers as a sentinel of one shard with one replica. */
   void answerAsSentinel(Function<String, Object> replies) {
-    answer(
-        command ->
-            switch (command) {
-              case "SENTINEL PROBLEMS" -> problems;
-              case "SENTINEL TOPOLOGY" -> withUsualFields(replies.apply(command));
-              case "CONFIG OVERRIDES" -> overrides;
-              default ->
-                  command.startsWith("SENTINEL CONFIG")
-                      ? List.of("shards", "1", "replicas", "1")
-                      : replies.apply(command);
-            });
+    answer(command ->
+        switch (command) {
+          case "SENTINEL PROBLEMS" -> problems;
+          case "SENTINEL TOPOLOGY" -> withUsualFields(replies.apply(command));
+          case "CONFIG OVERRIDES" -> overrides;
+          default ->
+              command.startsWith("SENTINEL CONFIG")
+                  ? List.of("shards", "1", "replicas", "1")
+                  : replies.apply(command);
+        });
   }
 
   /** Adds the fields that every sentinel sends. A later field replaces an earlier one. */

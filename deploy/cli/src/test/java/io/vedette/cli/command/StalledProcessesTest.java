@@ -64,14 +64,13 @@ class StalledProcessesTest {
 
   /** Makes the sentinel report this topology, and accept and count all requests. */
   private void report(Supplier<Object> topology) {
-    sentinel.answerAsSentinel(
-        command -> {
-          if (command.equals("SENTINEL TOPOLOGY")) {
-            return topology.get();
-          }
-          requests.incrementAndGet();
-          return "OK";
-        });
+    sentinel.answerAsSentinel(command -> {
+      if (command.equals("SENTINEL TOPOLOGY")) {
+        return topology.get();
+      }
+      requests.incrementAndGet();
+      return "OK";
+    });
   }
 
   @Test
@@ -88,14 +87,13 @@ class StalledProcessesTest {
 
   @Test
   void aRequestWithALateReplyIsSentOnce() {
-    sentinel.answer(
-        command -> {
-          if (command.startsWith("SENTINEL RESHARD")) {
-            requests.incrementAndGet();
-            PollSleep.ms(2_200);
-          }
-          return "OK";
-        });
+    sentinel.answer(command -> {
+      if (command.startsWith("SENTINEL RESHARD")) {
+        requests.incrementAndGet();
+        PollSleep.ms(2_200);
+      }
+      return "OK";
+    });
     new ReshardClient(inventory, progress::add).begin(2);
     assertThat(requests).hasValue(1);
   }
@@ -109,10 +107,8 @@ class StalledProcessesTest {
           .hasMessageStartingWith("cannot reach a sentinel");
       assertThatThrownBy(() -> new NodeHandover(wrong, LONG, progress::add).run("node-1"))
           .hasMessageStartingWith("cannot reach a sentinel");
-      assertThatThrownBy(
-              () ->
-                  ClusterSurvey.awaitThrough(
-                      wrong.sentinels(), wrong.access(), LONG, progress::add))
+      assertThatThrownBy(() ->
+              ClusterSurvey.awaitThrough(wrong.sentinels(), wrong.access(), LONG, progress::add))
           .hasMessageStartingWith("cannot query the sentinel");
       assertThat(progress).isEmpty();
     }
@@ -195,16 +191,14 @@ class StalledProcessesTest {
 
   @Test
   void aNodeHasNotLeftWhileItsControlPortIsOpen() throws IOException {
-    report(
-        () -> {
-          if (node.connections() > 0) {
-            return new ErrorReply("ERR end of script");
-          }
-          return List.of(
-              "processes",
-              List.of(
-                  node.entry("node", "node-1", requests.get() == 0, "control", node.address())));
-        });
+    report(() -> {
+      if (node.connections() > 0) {
+        return new ErrorReply("ERR end of script");
+      }
+      return List.of(
+          "processes",
+          List.of(node.entry("node", "node-1", requests.get() == 0, "control", node.address())));
+    });
     NodeLeave leave = new NodeLeave(inventory, LONG, progress::add);
     leave.begin("node-1");
     assertThatThrownBy(() -> leave.await("node-1")).hasMessageEndingWith("end of script");

@@ -117,20 +117,19 @@ class HostPlanTest {
     assertRefused("not a valid", "db 1");
     assertRefused("cannot reach", "localhost", "db2");
     assertRefused("cannot reach", "127.0.0.1", "db2");
-    assertThatThrownBy(
-            () ->
-                new HostPlan(
-                    List.of("a"),
-                    0,
-                    false,
-                    "",
-                    INSTALLED,
-                    DATA,
-                    List.of(),
-                    DurabilityPreset.SAFE,
-                    Map.of(),
-                    new DatabaseName("mymaster"),
-                    KeyPlacement.DEFAULT))
+    assertThatThrownBy(() ->
+            new HostPlan(
+                List.of("a"),
+                0,
+                false,
+                "",
+                INSTALLED,
+                DATA,
+                List.of(),
+                DurabilityPreset.SAFE,
+                Map.of(),
+                new DatabaseName("mymaster"),
+                KeyPlacement.DEFAULT))
         .hasMessageContaining("--shards");
   }
 

@@ -16,15 +16,14 @@ class VerificationSampleTest {
   private static CommandChannel server(Map<String, String> strings) {
     return (database, commands) ->
         commands.stream()
-            .<Reply>map(
-                words ->
-                    words.getFirst().equals("PTTL")
-                        ? new Reply.Number(-1)
-                        : new Reply.Many(
-                            words.stream()
-                                .skip(1)
-                                .<Reply>map(key -> new Reply.Text(strings.get(key)))
-                                .toList()))
+            .<Reply>map(words ->
+                words.getFirst().equals("PTTL")
+                    ? new Reply.Number(-1)
+                    : new Reply.Many(
+                        words.stream()
+                            .skip(1)
+                            .<Reply>map(key -> new Reply.Text(strings.get(key)))
+                            .toList()))
             .toList();
   }
 

@@ -62,18 +62,17 @@ class RestorePlanTest {
   /** Returns "FILE KEY" for each key that the plan writes. */
   private static List<String> written(RestorePlan plan) {
     List<String> written = Collections.synchronizedList(new ArrayList<>());
-    plan.forEachFile(
-        survey -> {
-          SnapshotImport.Filter filter = plan.filter(survey);
-          new KeyVisitor() {
-            @Override
-            void key(int database, Slice key, int type, long valueBytes, long expireAtMs) {
-              if (filter.acceptsKey(database, key)) {
-                written.add(survey.file.name() + " " + key);
-              }
-            }
-          }.read(survey.file, false);
-        });
+    plan.forEachFile(survey -> {
+      SnapshotImport.Filter filter = plan.filter(survey);
+      new KeyVisitor() {
+        @Override
+        void key(int database, Slice key, int type, long valueBytes, long expireAtMs) {
+          if (filter.acceptsKey(database, key)) {
+            written.add(survey.file.name() + " " + key);
+          }
+        }
+      }.read(survey.file, false);
+    });
     assertThat(written).hasSize((int) plan.keys());
     return written;
   }
@@ -134,10 +133,9 @@ class RestorePlanTest {
             "Wrong RDB checksum",
             body + "\0".repeat(8) + "*1\r\n$4\r\nPING\r\n".repeat(5),
             "append-only file")
-        .forEach(
-            (content, error) ->
-                assertThatThrownBy(() -> plan(null, file("ok", LOW), source("f", HIGH, content)))
-                    .hasMessageContaining(error));
+        .forEach((content, error) ->
+            assertThatThrownBy(() -> plan(null, file("ok", LOW), source("f", HIGH, content)))
+                .hasMessageContaining(error));
   }
 
   @Test

@@ -263,11 +263,10 @@ public record ClusterLayout(ClusterOptions options, List<ClusterMember> members)
         lines.add("protected-mode yes");
         options
             .password()
-            .ifPresent(
-                password -> {
-                  lines.add("requirepass " + quoted(password));
-                  lines.add("masterauth " + quoted(password));
-                });
+            .ifPresent(password -> {
+              lines.add("requirepass " + quoted(password));
+              lines.add("masterauth " + quoted(password));
+            });
       }
     }
     for (Setting setting : options.settings()) {

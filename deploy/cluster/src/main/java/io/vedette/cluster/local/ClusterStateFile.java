@@ -105,11 +105,9 @@ public record ClusterStateFile(
   public Optional<Running> nodeAt(Address copy) {
     // The number of shards may have changed since startup.
     return members(ProcessRole.NODE).stream()
-        .filter(
-            node ->
-                copy.port() >= node.member().port()
-                    && copy.port()
-                        < node.member().port() + Math.max(shards, FreePorts.PORTS_PER_NODE))
+        .filter(node ->
+            copy.port() >= node.member().port()
+                && copy.port() < node.member().port() + Math.max(shards, FreePorts.PORTS_PER_NODE))
         .max(Comparator.comparingInt(node -> node.member().port()));
   }
 

@@ -19,19 +19,17 @@ public record HostConfiguration(Path dir) {
   public Optional<String> advice() {
     return sentinelFile()
         .map(file -> "--config " + file)
-        .or(
-            () ->
-                Stream.of("node.conf", "proxy.conf")
-                    .map(dir::resolve)
-                    .filter(Files::exists)
-                    .findFirst()
-                    .map(file -> "--config " + file + " --sentinel HOST:PORT"))
-        .map(
-            options ->
-                "this host belongs to the cluster in "
-                    + dir
-                    + ": select it with "
-                    + options
-                    + ", and use systemctl and journalctl for its processes");
+        .or(() ->
+            Stream.of("node.conf", "proxy.conf")
+                .map(dir::resolve)
+                .filter(Files::exists)
+                .findFirst()
+                .map(file -> "--config " + file + " --sentinel HOST:PORT"))
+        .map(options ->
+            "this host belongs to the cluster in "
+                + dir
+                + ": select it with "
+                + options
+                + ", and use systemctl and journalctl for its processes");
   }
 }

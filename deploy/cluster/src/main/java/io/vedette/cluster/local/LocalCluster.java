@@ -76,18 +76,17 @@ public final class LocalCluster {
   /** Like {@link #running}, but throws if no process is running. */
   public ClusterStateFile require() {
     return running()
-        .orElseThrow(
-            () ->
-                ClusterException.format(
-                    ClusterProcesses.of(dir).isEmpty()
-                        ? "no cluster is running in %s; %s"
-                        : "the cluster in %s is running, but its cluster.state is missing; restart"
-                            + " it by repeating the 'vedette up' command that created it",
-                    dir,
-                    HostConfiguration.INSTALLED
-                        .advice()
-                        .filter(_ -> !Files.exists(dir))
-                        .orElse("start one with: vedette up --dir " + dir)));
+        .orElseThrow(() ->
+            ClusterException.format(
+                ClusterProcesses.of(dir).isEmpty()
+                    ? "no cluster is running in %s; %s"
+                    : "the cluster in %s is running, but its cluster.state is missing; restart"
+                        + " it by repeating the 'vedette up' command that created it",
+                dir,
+                HostConfiguration.INSTALLED
+                    .advice()
+                    .filter(_ -> !Files.exists(dir))
+                    .orElse("start one with: vedette up --dir " + dir)));
   }
 
   /**
@@ -109,29 +108,27 @@ public final class LocalCluster {
    * @param directory an existing directory
    */
   public void setDataDirectory(String member, Path directory) {
-    alone(
-        () -> {
-          Path link = dir.resolve("data").resolve(member);
-          Files.createDirectories(link.getParent());
-          return Files.createSymbolicLink(link, directory);
-        });
+    alone(() -> {
+      Path link = dir.resolve("data").resolve(member);
+      Files.createDirectories(link.getParent());
+      return Files.createSymbolicLink(link, directory);
+    });
   }
 
   /** Deletes all node data, sentinel state and configuration. The cluster must be stopped. */
   public void deleteData(Consumer<String> progress) {
-    alone(
-        () -> {
-          if (running().isPresent()) {
-            throw new ClusterException(
-                "a cluster is running in " + dir + "; stop it first with 'vedette down'");
-          }
-          Path data = dir.resolve("data");
-          if (Files.exists(data)) {
-            progress.accept("deleting " + data + ", " + Directories.bytes(data) + " bytes");
-          }
-          forget();
-          return null;
-        });
+    alone(() -> {
+      if (running().isPresent()) {
+        throw new ClusterException(
+            "a cluster is running in " + dir + "; stop it first with 'vedette down'");
+      }
+      Path data = dir.resolve("data");
+      if (Files.exists(data)) {
+        progress.accept("deleting " + data + ", " + Directories.bytes(data) + " bytes");
+      }
+      forget();
+      return null;
+    });
   }
 
   private void forget() throws IOException {
@@ -146,12 +143,11 @@ public final class LocalCluster {
 
   /** Adds a node to a running cluster, and waits until shard copies are rebalanced onto it. */
   public ClusterStateFile addNode(Timeout timeout, Consumer<String> progress) {
-    return alone(
-        () -> {
-          ClusterStateFile state = add(ProcessRole.NODE, timeout, progress);
-          CopyRebalanceClient.complete(state.inventory(), progress);
-          return state;
-        });
+    return alone(() -> {
+      ClusterStateFile state = add(ProcessRole.NODE, timeout, progress);
+      CopyRebalanceClient.complete(state.inventory(), progress);
+      return state;
+    });
   }
 
   /** Adds a sentinel to a running cluster, and waits until it votes. */
@@ -183,11 +179,10 @@ public final class LocalCluster {
     ClusterShutdown.forced(dir, ClusterShutdown.GRACE).stop(ClusterProcesses.named(dir, name));
     List<ClusterMember> removed = require().named(List.of(name));
     unregister(name);
-    alone(
-        () -> {
-          Directories.delete(removed.getFirst().dataDir(dir));
-          return null;
-        });
+    alone(() -> {
+      Directories.delete(removed.getFirst().dataDir(dir));
+      return null;
+    });
   }
 
   /** Stops a process that has left the database, and removes it so that it is not started again. */
@@ -197,17 +192,16 @@ public final class LocalCluster {
   }
 
   private void unregister(String name) {
-    alone(
-        () -> {
-          ClusterStateFile state = require();
-          ClusterStateFile without = state.without(name);
-          if (!without.equals(state)) {
-            new MemberFiles(dir, without).update();
-            without.save();
-            Files.deleteIfExists(dir.resolve("config").resolve(name + ".conf"));
-          }
-          return without;
-        });
+    alone(() -> {
+      ClusterStateFile state = require();
+      ClusterStateFile without = state.without(name);
+      if (!without.equals(state)) {
+        new MemberFiles(dir, without).update();
+        without.save();
+        Files.deleteIfExists(dir.resolve("config").resolve(name + ".conf"));
+      }
+      return without;
+    });
   }
 
   /** Waits until the processes that are exiting have released their ports and file locks. */
@@ -242,15 +236,14 @@ public final class LocalCluster {
    * @param names the processes to restart; empty for all
    */
   public ClusterStateFile restart(List<String> names, Timeout timeout, Consumer<String> progress) {
-    return alone(
-        () -> {
-          ClusterStateFile before = require();
-          List<ClusterMember> chosen = new ArrayList<>(before.named(names));
-          ClusterStateFile state = reviveAndAwait(timeout, progress);
-          // A process that was not running has just been started.
-          chosen.removeIf(member -> state.idOf(member).pid() != before.idOf(member).pid());
-          return new RollingRestart(this, state, timeout, progress).run(chosen);
-        });
+    return alone(() -> {
+      ClusterStateFile before = require();
+      List<ClusterMember> chosen = new ArrayList<>(before.named(names));
+      ClusterStateFile state = reviveAndAwait(timeout, progress);
+      // A process that was not running has just been started.
+      chosen.removeIf(member -> state.idOf(member).pid() != before.idOf(member).pid());
+      return new RollingRestart(this, state, timeout, progress).run(chosen);
+    });
   }
 
   private interface Work<T> {

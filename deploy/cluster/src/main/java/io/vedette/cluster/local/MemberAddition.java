@@ -22,12 +22,9 @@ record MemberAddition(Path dir, ClusterStateFile state) {
         state.members(role).stream()
             .map(ClusterStateFile.Running::member)
             .max(Comparator.comparingInt(MemberAddition::number))
-            .orElseThrow(
-                () ->
-                    new ClusterException(
-                        "the cluster has no "
-                            + role.command()
-                            + " to copy the configuration from"));
+            .orElseThrow(() ->
+                new ClusterException(
+                    "the cluster has no " + role.command() + " to copy the configuration from"));
     String name = role.command() + "-" + (number(last) + 1);
     ClusterMember added =
         role == ProcessRole.NODE

@@ -107,11 +107,8 @@ public record PreviousCluster(
     List<ClusterOptions.Setting> turnedOff =
         durability.stream()
             .filter(before -> !before.value().equalsIgnoreCase(OFF))
-            .filter(
-                before ->
-                    options
-                        .settings()
-                        .contains(new ClusterOptions.Setting(before.directive(), OFF)))
+            .filter(before ->
+                options.settings().contains(new ClusterOptions.Setting(before.directive(), OFF)))
             .toList();
     if (turnedOff.isEmpty()) {
       return Optional.empty();

@@ -57,10 +57,9 @@ public final class ClusterSelection {
 
   /** Returns the selected cluster's current inventory. Waits for stalled sentinels. */
   public ClusterInventory inventory() {
-    return survey(
-            (addresses, access) ->
-                ClusterSurvey.awaitThrough(
-                    addresses, access, Timeout.whileProgressing(), System.err::println))
+    return survey((addresses, access) ->
+            ClusterSurvey.awaitThrough(
+                addresses, access, Timeout.whileProgressing(), System.err::println))
         .inventory();
   }
 
@@ -98,12 +97,11 @@ public final class ClusterSelection {
         : List.of(
             member
                 .sentinel()
-                .orElseThrow(
-                    () ->
-                        new ClusterException(
-                            configuration
-                                + " is not a sentinel configuration; also specify --sentinel"
-                                + " HOST:PORT")));
+                .orElseThrow(() ->
+                    new ClusterException(
+                        configuration
+                            + " is not a sentinel configuration; also specify --sentinel"
+                            + " HOST:PORT")));
   }
 
   /** Returns the cluster directory, whether or not it contains a cluster. */

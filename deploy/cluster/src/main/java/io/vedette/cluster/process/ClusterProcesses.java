@@ -38,12 +38,11 @@ public final class ClusterProcesses {
   public static List<Found> of(Path dir) {
     Path own = real(dir.resolve("config"));
     Map<String, Found> all = new TreeMap<>();
-    scan(
-        (process, config) -> {
-          if (own.equals(config)) {
-            all.put(process.name() + " " + process.id().pid(), process);
-          }
-        });
+    scan((process, config) -> {
+      if (own.equals(config)) {
+        all.put(process.name() + " " + process.id().pid(), process);
+      }
+    });
     return List.copyOf(all.values());
   }
 

@@ -61,10 +61,9 @@ public record ProcessId(long pid, long startTicks) {
   private static Optional<Status> status(long pid) {
     if (PsEntry.IS_NEEDED) {
       return PsEntry.find(pid)
-          .map(
-              ps ->
-                  new Status(
-                      ps.id().startTicks, !ps.state().startsWith("Z"), ps.state().contains("E")));
+          .map(ps ->
+              new Status(
+                  ps.id().startTicks, !ps.state().startsWith("Z"), ps.state().contains("E")));
     }
     String[] stat = stat(pid);
     if (stat.length == 0) {
@@ -118,11 +117,10 @@ public record ProcessId(long pid, long startTicks) {
       return PsEntry.find(pid).map(ps -> inState.test(ps.state().substring(0, 1))).orElse(true);
     }
     try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
-      return threads.allMatch(
-          thread -> {
-            String[] stat = stat(thread);
-            return stat.length == 0 || inState.test(stat[STATE_FIELD]);
-          });
+      return threads.allMatch(thread -> {
+        String[] stat = stat(thread);
+        return stat.length == 0 || inState.test(stat[STATE_FIELD]);
+      });
     } catch (IOException | UncheckedIOException e) {
       return !isAlive();
     }

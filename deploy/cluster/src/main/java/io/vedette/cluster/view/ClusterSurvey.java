@@ -133,11 +133,10 @@ public final class ClusterSurvey {
     // Without a sentinel, only a write through a proxy can show that the masters still serve.
     boolean hasSentinel = reports.stream().anyMatch(SentinelReport::isReachable);
     Supplier<List<ProxyView>> proxies =
-        Parallel.start(
-            () ->
-                hasSentinel
-                    ? queryProxies(hasMasters, "DBSIZE")
-                    : queryProxies(() -> true, writeToAllShards()));
+        Parallel.start(() ->
+            hasSentinel
+                ? queryProxies(hasMasters, "DBSIZE")
+                : queryProxies(() -> true, writeToAllShards()));
     List<ShardView> served = shards.get().stream().filter(it -> it.master().isMaster()).toList();
     List<Optional<Problem>> refusals =
         Parallel.each(served, shard -> refusal(shard, inventory.access()));

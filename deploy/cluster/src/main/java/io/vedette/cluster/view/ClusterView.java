@@ -157,13 +157,12 @@ public record ClusterView(
     upgrade
         .map(UpgradeView::level)
         .filter(FeatureLevel::isObsolete)
-        .ifPresent(
-            level ->
-                missing.add(
-                    ProblemCode.CONFIGURATION.of(
-                        Problem.CLUSTER,
-                        "the cluster is at " + level.describeObsolete(),
-                        FeatureLevel.OBSOLETE_REMEDY)));
+        .ifPresent(level ->
+            missing.add(
+                ProblemCode.CONFIGURATION.of(
+                    Problem.CLUSTER,
+                    "the cluster is at " + level.describeObsolete(),
+                    FeatureLevel.OBSOLETE_REMEDY)));
     missing.addAll(group.findings());
     missing.addAll(recovery.findings());
     boolean isServed = proxies.stream().anyMatch(ProxyView::serves);

@@ -22,10 +22,9 @@ final class HealthReplies {
   static List<Problem> problems(Reply reply) {
     return reply.items().stream()
         .map(Reply::fields)
-        .map(
-            it ->
-                ProblemCode.parse(it.get("code").text())
-                    .of(it.get("subject").text(), it.get("cause").text(), it.get("remedy").text()))
+        .map(it ->
+            ProblemCode.parse(it.get("code").text())
+                .of(it.get("subject").text(), it.get("cause").text(), it.get("remedy").text()))
         .toList();
   }
 
@@ -45,10 +44,9 @@ final class HealthReplies {
     return new GroupView(
         fields.get("voters").items().stream()
             .map(Reply::fields)
-            .map(
-                it ->
-                    new SentinelGroup.Member(
-                        Endpoint.parse(it.get("control").text()), it.get("name").text()))
+            .map(it ->
+                new SentinelGroup.Member(
+                    Endpoint.parse(it.get("control").text()), it.get("name").text()))
             .toList(),
         fields.get("has-majority").equals(TRUE),
         problems(fields.get("findings")),

@@ -26,22 +26,19 @@ public record NoticeView(List<Problem> configuration, SortedMap<String, Long> ce
     reports.stream()
         .flatMap(report -> report.processes().stream())
         .map(Reply::fields)
-        .filter(
-            process ->
-                process.containsKey("warnings") && process.get("alive").equals(new Reply.Number(1)))
-        .forEach(
-            process -> {
-              String name = process.get("name").text();
-              process
-                  .get("warnings")
-                  .items()
-                  .forEach(
-                      it ->
-                          warnings.add(ProblemCode.CONFIGURATION.of(name, name + " " + it.text())));
-              if (process.get("certificate-days") instanceof Reply.Number(long left)) {
-                days.merge(name, left, Math::min);
-              }
-            });
+        .filter(process ->
+            process.containsKey("warnings") && process.get("alive").equals(new Reply.Number(1)))
+        .forEach(process -> {
+          String name = process.get("name").text();
+          process
+              .get("warnings")
+              .items()
+              .forEach(
+                  it -> warnings.add(ProblemCode.CONFIGURATION.of(name, name + " " + it.text())));
+          if (process.get("certificate-days") instanceof Reply.Number(long left)) {
+            days.merge(name, left, Math::min);
+          }
+        });
     return new NoticeView(List.copyOf(warnings), days);
   }
 
@@ -67,10 +64,9 @@ public record NoticeView(List<Problem> configuration, SortedMap<String, Long> ce
   public Optional<String> firstExpiry() {
     return certificateDays.entrySet().stream()
         .min(Map.Entry.comparingByValue())
-        .map(
-            first ->
-                first.getValue() < 0
-                    ? "the certificate or CA of " + first.getKey() + " has expired"
-                    : first.getValue() + " days until the first certificate or CA expires");
+        .map(first ->
+            first.getValue() < 0
+                ? "the certificate or CA of " + first.getKey() + " has expired"
+                : first.getValue() + " days until the first certificate or CA expires");
   }
 }

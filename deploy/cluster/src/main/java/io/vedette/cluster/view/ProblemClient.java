@@ -67,17 +67,15 @@ public final class ProblemClient {
       return List.of();
     }
     return view.proxies().stream()
-        .filter(
-            it ->
-                it.serves()
-                    && Refusal.parse(loginError(it.address(), asClient)).is(ErrorCode.WRONGPASS))
+        .filter(it ->
+            it.serves()
+                && Refusal.parse(loginError(it.address(), asClient)).is(ErrorCode.WRONGPASS))
         .map(it -> view.nameAt(ProcessRole.PROXY, it.address()))
-        .map(
-            name ->
-                ProblemCode.CONFIGURATION.of(
-                    name,
-                    name + " rejects the password that the nodes accept",
-                    "correct 'requirepass' in its configuration file, and restart it"))
+        .map(name ->
+            ProblemCode.CONFIGURATION.of(
+                name,
+                name + " rejects the password that the nodes accept",
+                "correct 'requirepass' in its configuration file, and restart it"))
         .toList();
   }
 
@@ -92,11 +90,10 @@ public final class ProblemClient {
   /** Prefers the sentinel's diagnosis where it knows more. */
   private static Problem classify(Problem observed, List<Problem> diagnosed) {
     return diagnosed.stream()
-        .filter(
-            it ->
-                it.sentence().equals(observed.sentence())
-                    || it.explains(observed)
-                    || it.code() == ProblemCode.DISK_FAILED && it.isSameAs(observed))
+        .filter(it ->
+            it.sentence().equals(observed.sentence())
+                || it.explains(observed)
+                || it.code() == ProblemCode.DISK_FAILED && it.isSameAs(observed))
         .findAny()
         .orElse(observed);
   }

@@ -49,13 +49,12 @@ public record RecoveryClient(
         Parallel.each(inventory.sentinels(), it -> SentinelReport.ask(it, inventory.access()));
     SentinelReport newest =
         SentinelReport.newest(reports)
-            .orElseThrow(
-                () ->
-                    new ClusterException(
-                        "no sentinel responds ("
-                            + reports.getFirst().refusal()
-                            + "). Start the sentinels. One whose directory is lost can start with"
-                            + " an empty one, and gets the topology from the others or the nodes."));
+            .orElseThrow(() ->
+                new ClusterException(
+                    "no sentinel responds ("
+                        + reports.getFirst().refusal()
+                        + "). Start the sentinels. One whose directory is lost can start with"
+                        + " an empty one, and gets the topology from the others or the nodes."));
     SentinelReport source = awaitingTopology(reports, newest).orElse(newest);
     return new Survey(
         reports.stream()

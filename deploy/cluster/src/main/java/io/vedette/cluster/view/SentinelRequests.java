@@ -51,10 +51,9 @@ final class SentinelRequests {
             .filter(SentinelReport::isReachable)
             .sorted(SentinelReport.AGE.reversed())
             .toList();
-    asked.removeIf(
-        sentinel ->
-            !sentinel.isAlive()
-                && answers.stream().noneMatch(it -> it.from().equals(sentinel.address())));
+    asked.removeIf(sentinel ->
+        !sentinel.isAlive()
+            && answers.stream().noneMatch(it -> it.from().equals(sentinel.address())));
     return answers;
   }
 

@@ -78,11 +78,10 @@ public final class ShardHandover {
     return sentinels.topology().get("shards").items().stream()
         .map(Reply::fields)
         .filter(it -> it.get("name").is(shard))
-        .map(
-            it ->
-                new Master(
-                    it.get("master").fields().get("node").text(),
-                    Long.parseLong(it.get("epoch").text())))
+        .map(it ->
+            new Master(
+                it.get("master").fields().get("node").text(),
+                Long.parseLong(it.get("epoch").text())))
         .findAny()
         .orElseThrow(
             () -> new ClusterException("handover failed: the sentinel does not know " + shard));

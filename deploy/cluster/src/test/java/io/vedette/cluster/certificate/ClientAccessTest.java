@@ -63,18 +63,17 @@ class ClientAccessTest {
   private Address answering(ServerSocket socket, String... answers) {
     server = socket;
     Thread.ofVirtual()
-        .start(
-            () -> {
-              try (Socket client = server.accept()) {
-                for (String answer : answers) {
-                  if (client.getInputStream().read(new byte[1024]) > 0) {
-                    client.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
-                  }
-                }
-              } catch (IOException _) {
-                // The client has disconnected.
+        .start(() -> {
+          try (Socket client = server.accept()) {
+            for (String answer : answers) {
+              if (client.getInputStream().read(new byte[1024]) > 0) {
+                client.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
               }
-            });
+            }
+          } catch (IOException _) {
+            // The client has disconnected.
+          }
+        });
     return Address.local(socket.getLocalPort());
   }
 

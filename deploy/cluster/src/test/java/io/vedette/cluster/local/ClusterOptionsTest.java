@@ -130,10 +130,9 @@ class ClusterOptionsTest {
   void aSettingForClientsReachesEveryRoleThatAppliesIt() {
     ClusterLayout layout = layout(withSettings("tcp-keepalive=60", "proto-max-bulk-len=2mb"));
     assertThat(List.of("node-1", "proxy-1"))
-        .allSatisfy(
-            name ->
-                assertThat(configuration(layout, name))
-                    .contains("tcp-keepalive 60", "proto-max-bulk-len 2mb"));
+        .allSatisfy(name ->
+            assertThat(configuration(layout, name))
+                .contains("tcp-keepalive 60", "proto-max-bulk-len 2mb"));
     assertThat(configuration(layout, "sentinel-1"))
         .contains("tcp-keepalive 60")
         .doesNotContain("proto-max-bulk-len 2mb");

@@ -22,10 +22,8 @@ class ExternalProgramTest {
   @Timeout(120)
   void timesOutOnASilentProgramAndOnEndlessOutput() {
     for (String endless : new String[] {"sleep 60", "yes"}) {
-      assertThatThrownBy(
-              () ->
-                  ExternalProgram.run(
-                      List.of("sh", "-c", "exec " + endless), Duration.ofMillis(100)))
+      assertThatThrownBy(() ->
+              ExternalProgram.run(List.of("sh", "-c", "exec " + endless), Duration.ofMillis(100)))
           .isInstanceOf(ClusterException.class)
           .hasMessageContaining("timed out");
     }

@@ -48,9 +48,8 @@ public record ChaosTarget(Supplier<ClusterInventory> roster, Optional<LocalClust
           unless(isLocal, "needs a cluster that 'vedette up' started on this machine");
       return switch (fault) {
         case KILL_NODE ->
-            remote.or(
-                () ->
-                    unless(hasReplicas || isDurable, "needs replicas or --confirm majority-disk"));
+            remote.or(() ->
+                unless(hasReplicas || isDurable, "needs replicas or --confirm majority-disk"));
         case KILL_ALL_NODES ->
             remote.or(() -> unless(isDurable, "needs appendonly yes and --confirm majority-disk"));
         case LOSE_ZONE ->

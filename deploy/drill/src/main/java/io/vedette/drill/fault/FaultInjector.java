@@ -56,12 +56,11 @@ public interface FaultInjector {
   }
 
   private static LocalCluster requireLocal(MasterFault fault, Optional<LocalCluster> local) {
-    return local.orElseThrow(
-        () ->
-            new ClusterException(
-                "the '"
-                    + fault.command()
-                    + "' drill starts processes, so it needs a local cluster started by 'vedette up'"));
+    return local.orElseThrow(() ->
+        new ClusterException(
+            "the '"
+                + fault.command()
+                + "' drill starts processes, so it needs a local cluster started by 'vedette up'"));
   }
 
   private static FaultInjector of(

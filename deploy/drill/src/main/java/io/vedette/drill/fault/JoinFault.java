@@ -24,14 +24,13 @@ final class JoinFault implements FaultInjector {
   @Override
   public void injectFault() {
     added =
-        CompletableFuture.supplyAsync(
-            () ->
-                cluster
-                    .addNode(Timeout.whileProgressing(), line -> {})
-                    .processes()
-                    .getLast()
-                    .member()
-                    .name());
+        CompletableFuture.supplyAsync(() ->
+            cluster
+                .addNode(Timeout.whileProgressing(), line -> {})
+                .processes()
+                .getLast()
+                .member()
+                .name());
   }
 
   /** Waits until the new node has received its copies under load. */

@@ -117,9 +117,8 @@ public record ChaosReport(
         .filter(Event::wasInjected)
         .map(event -> event.endMs() - event.startMs())
         .max(Long::compare)
-        .map(
-            ms ->
-                fill("the longest fault lasted %.1f s, including the wait for recovery", ms / 1e3))
+        .map(ms ->
+            fill("the longest fault lasted %.1f s, including the wait for recovery", ms / 1e3))
         .orElse("no fault was injected");
   }
 

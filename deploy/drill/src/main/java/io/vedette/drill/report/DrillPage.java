@@ -136,11 +136,10 @@ public final class DrillPage {
 
   private static List<Moment> named(List<Moment> moments) {
     return moments.stream()
-        .map(
-            moment ->
-                moment.atMs() == 0
-                    ? moment
-                    : new Moment(fill("%s, %.0f ms", moment.name(), moment.atMs()), moment.atMs()))
+        .map(moment ->
+            moment.atMs() == 0
+                ? moment
+                : new Moment(fill("%s, %.0f ms", moment.name(), moment.atMs()), moment.atMs()))
         .toList();
   }
 

@@ -70,15 +70,14 @@ public record RestoreDrillReport(
       rows.put("longest backup time", fill("%.1f s", longestBackupMs() / 1e3));
       rows.put("longest write stall", fill("%.1f ms", longestStallMs()));
     }
-    recovery.ifPresent(
-        done -> {
-          rows.put("restored", fill("%d keys into %d shards", done.keys(), targetShards));
-          rows.put(
-              "recovery time",
-              fill(
-                  "%.1f s (cluster start %.1f s, restore %.1f s)",
-                  done.totalMs() / 1e3, done.startMs() / 1e3, done.restoreMs() / 1e3));
-        });
+    recovery.ifPresent(done -> {
+      rows.put("restored", fill("%d keys into %d shards", done.keys(), targetShards));
+      rows.put(
+          "recovery time",
+          fill(
+              "%.1f s (cluster start %.1f s, restore %.1f s)",
+              done.totalMs() / 1e3, done.startMs() / 1e3, done.restoreMs() / 1e3));
+    });
     return rows;
   }
 

@@ -84,11 +84,10 @@ final class BackupContents implements RdbVisitor {
   Optional<String> checkBalances(Map<String, Long> restored) {
     return accounts.keys().stream()
         .filter(key -> balances.containsKey(key) && !balances.get(key).equals(restored.get(key)))
-        .map(
-            key ->
-                restored.containsKey(key)
-                    ? key + " has the balance " + restored.get(key) + ", not " + balances.get(key)
-                    : key + " is missing")
+        .map(key ->
+            restored.containsKey(key)
+                ? key + " has the balance " + restored.get(key) + ", not " + balances.get(key)
+                : key + " is missing")
         .findFirst();
   }
 

@@ -157,11 +157,9 @@ public final class SiteDrill {
     results.put(
         Result.SWITCHOVER_GAP_MS,
         IntStream.range(1, acknowledged.size())
-            .mapToLong(
-                i ->
-                    msBetween(
-                        acknowledged.get(i - 1).acknowledgedNs(),
-                        acknowledged.get(i).acknowledgedNs()))
+            .mapToLong(i ->
+                msBetween(
+                    acknowledged.get(i - 1).acknowledgedNs(), acknowledged.get(i).acknowledgedNs()))
             .max()
             .orElseThrow());
     long endMs = System.currentTimeMillis();

@@ -72,12 +72,11 @@ final class SiteWrites {
     Map<String, Integer> counts = new HashMap<>();
     lists.values().forEach(list -> list.forEach(value -> counts.merge(value, 1, Integer::sum)));
     List<String> violations = new ArrayList<>();
-    counts.forEach(
-        (value, count) -> {
-          if (count != 2) {
-            violations.add(value + " is in " + count + " lists instead of 2");
-          }
-        });
+    counts.forEach((value, count) -> {
+      if (count != 2) {
+        violations.add(value + " is in " + count + " lists instead of 2");
+      }
+    });
     Set<Transaction> excused = new HashSet<>(discarded);
     List<Transaction> lost =
         acknowledgedSince(Long.MIN_VALUE).stream()
@@ -88,13 +87,12 @@ final class SiteWrites {
           .filter(
               one -> one.sentNs > lost.getFirst().acknowledgedNs && counts.containsKey(one.value()))
           .findFirst()
-          .ifPresent(
-              later ->
-                  violations.add(
-                      later.value()
-                          + " is there, but the earlier "
-                          + lost.getFirst().value()
-                          + " is not"));
+          .ifPresent(later ->
+              violations.add(
+                  later.value()
+                      + " is there, but the earlier "
+                      + lost.getFirst().value()
+                      + " is not"));
     }
     return new Verdict(lost, violations);
   }

@@ -72,16 +72,15 @@ final class ChaosConnection implements AutoCloseable {
   Result transaction(List<List<String>> commands) {
     List<List<String>> withExec = new ArrayList<>(commands);
     withExec.add(List.of("EXEC"));
-    return exchange(
-        client -> {
-          // If MULTI were pipelined and refused, the commands would run one by one.
-          Reply multi = client.call("MULTI");
-          if (!multi.is("OK")) {
-            return multi;
-          }
-          Reply exec = client.callAll(withExec).getLast();
-          return exec instanceof Reply.Nil ? new Reply.Failure("EXECABORT null reply") : exec;
-        });
+    return exchange(client -> {
+      // If MULTI were pipelined and refused, the commands would run one by one.
+      Reply multi = client.call("MULTI");
+      if (!multi.is("OK")) {
+        return multi;
+      }
+      Reply exec = client.callAll(withExec).getLast();
+      return exec instanceof Reply.Nil ? new Reply.Failure("EXECABORT null reply") : exec;
+    });
   }
 
   /** The message of the most recent failure. */

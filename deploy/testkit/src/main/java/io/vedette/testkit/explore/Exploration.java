@@ -83,22 +83,20 @@ final class Exploration {
    */
   synchronized List<String> summary() {
     Map<String, List<Counts>> classes = new TreeMap<>();
-    tests.forEach(
-        (test, counts) -> {
-          if (counts.fixedSeeds > 0) {
-            classes.computeIfAbsent(test.simpleClassName(), _ -> new ArrayList<>()).add(counts);
-          }
-        });
+    tests.forEach((test, counts) -> {
+      if (counts.fixedSeeds > 0) {
+        classes.computeIfAbsent(test.simpleClassName(), _ -> new ArrayList<>()).add(counts);
+      }
+    });
     List<String> lines = new ArrayList<>(List.of("  seeds  failed  class"));
-    classes.forEach(
-        (name, methods) ->
-            lines.add(
-                String.format(
-                    Locale.ROOT,
-                    "%7s %7s  %s",
-                    methods.stream().mapToInt(it -> it.seeds).sum(),
-                    methods.stream().mapToInt(it -> it.failures).sum(),
-                    name)));
+    classes.forEach((name, methods) ->
+        lines.add(
+            String.format(
+                Locale.ROOT,
+                "%7s %7s  %s",
+                methods.stream().mapToInt(it -> it.seeds).sum(),
+                methods.stream().mapToInt(it -> it.failures).sum(),
+                name)));
     lines.add(totals());
     replayCommands.stream().sorted().forEach(command -> lines.add("replay: " + command));
     return lines;

@@ -47,10 +47,8 @@ record ExploredTest(String className, String method, String parameterTypes) {
         .flatMap(test -> test.getSource().stream())
         .filter(MethodSource.class::isInstance)
         .map(MethodSource.class::cast)
-        .map(
-            it ->
-                new ExploredTest(
-                    it.getClassName(), it.getMethodName(), it.getMethodParameterTypes()))
+        .map(it ->
+            new ExploredTest(it.getClassName(), it.getMethodName(), it.getMethodParameterTypes()))
         .toList();
   }
 

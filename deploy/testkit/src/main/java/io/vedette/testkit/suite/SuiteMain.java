@@ -122,15 +122,14 @@ final class SuiteMain {
   private Future<Void> startWorker(
       int index, TestQueue queue, List<Predicate<TestClass>> filters, String... options) {
     FutureTask<Void> task =
-        new FutureTask<>(
-            () -> {
-              try (SuiteWorker worker = new SuiteWorker(index, selection, options)) {
-                for (Predicate<TestClass> filter : filters) {
-                  drain(queue, filter, worker);
-                }
-              }
-              return null;
-            });
+        new FutureTask<>(() -> {
+          try (SuiteWorker worker = new SuiteWorker(index, selection, options)) {
+            for (Predicate<TestClass> filter : filters) {
+              drain(queue, filter, worker);
+            }
+          }
+          return null;
+        });
     Thread.ofPlatform().name("worker-" + index).start(task);
     return task;
   }

@@ -191,9 +191,8 @@ public final class WorkerJvm implements AutoCloseable {
             .map(it -> readProcFile(it, "stat"))
             .filter(stat -> !stat.isEmpty())
             // The user and system times of the process, and of the children that it has awaited.
-            .flatMap(
-                stat ->
-                    Stream.of(stat.substring(stat.lastIndexOf(')')).split(" ")).skip(12).limit(4))
+            .flatMap(stat ->
+                Stream.of(stat.substring(stat.lastIndexOf(')')).split(" ")).skip(12).limit(4))
             .mapToLong(Long::parseLong)
             .sum();
     return replacedCpuTime.plusMillis(ticks * CLOCK_TICK_MS);

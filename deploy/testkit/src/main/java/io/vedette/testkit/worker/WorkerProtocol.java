@@ -36,11 +36,10 @@ public final class WorkerProtocol {
         .ifPresent(parent -> parent.onExit().thenRun(() -> runtime.exit(1)));
     // Threads that tests have left would keep the JVM alive after an error.
     Thread.currentThread()
-        .setUncaughtExceptionHandler(
-            (thread, error) -> {
-              thread.getThreadGroup().uncaughtException(thread, error);
-              runtime.exit(1);
-            });
+        .setUncaughtExceptionHandler((thread, error) -> {
+          thread.getThreadGroup().uncaughtException(thread, error);
+          runtime.exit(1);
+        });
     PrintStream replies = System.out;
     // With a single stream, no other thread can print into the middle of a reply.
     System.setErr(replies);

@@ -76,13 +76,12 @@ class ClassRunnerTest {
   @Test
   void everyOutcomeIsReportedWithItsCause() {
     assertThat(run(select(Tier.FULL), "Outcomes"))
-        .map(
-            it ->
-                it.status()
-                    + " "
-                    + it.name().replaceFirst(".*\\$", "")
-                    + ": "
-                    + it.detail().lines().findFirst().orElse(""))
+        .map(it ->
+            it.status()
+                + " "
+                + it.name().replaceFirst(".*\\$", "")
+                + ": "
+                + it.detail().lines().findFirst().orElse(""))
         .containsExactlyInAnyOrder(
             "PASSED Outcomes#isOdd [1] number = 1: ",
             "FAILED Outcomes#isOdd [2] number = 2: java.lang.AssertionError: ",

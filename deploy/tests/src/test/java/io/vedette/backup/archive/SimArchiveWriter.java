@@ -125,16 +125,15 @@ public final class SimArchiveWriter {
   public void record(Cut cut) throws IOException {
     List<ArchivedShard> shards =
         cut.shards().stream()
-            .map(
-                at ->
-                    new ArchivedShard(
-                        at.shard(),
-                        at.replicationId(),
-                        at.slots().toString(),
-                        at.hidesOtherSlots(),
-                        streams.get(at.shard()).start,
-                        false,
-                        at.placement()))
+            .map(at ->
+                new ArchivedShard(
+                    at.shard(),
+                    at.replicationId(),
+                    at.slots().toString(),
+                    at.hidesOtherSlots(),
+                    streams.get(at.shard()).start,
+                    false,
+                    at.placement()))
             .toList();
     List<Long> offsets = cut.shards().stream().map(ShardPosition::offset).toList();
     long previousMs = log.isEmpty() ? 0 : log.getLast().timeMs();

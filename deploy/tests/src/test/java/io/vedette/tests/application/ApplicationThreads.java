@@ -28,17 +28,16 @@ final class ApplicationThreads {
         Thread.ofPlatform()
             .daemon()
             .name(name)
-            .unstarted(
-                () -> {
-                  try {
-                    while (!ended) {
-                      work.once();
-                      LockSupport.parkNanos(THINK_NANOS);
-                    }
-                  } catch (RuntimeException | Error e) {
-                    failure.compareAndSet(null, e);
-                  }
-                });
+            .unstarted(() -> {
+              try {
+                while (!ended) {
+                  work.once();
+                  LockSupport.parkNanos(THINK_NANOS);
+                }
+              } catch (RuntimeException | Error e) {
+                failure.compareAndSet(null, e);
+              }
+            });
     threads.add(thread);
     thread.start();
   }

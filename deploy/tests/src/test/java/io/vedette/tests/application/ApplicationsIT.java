@@ -124,10 +124,9 @@ class ApplicationsIT {
           new EnumMap<>(ApplicationKind.class);
       running.forEach(
           (kind, one) -> accounts.put(kind, CompletableFuture.supplyAsync(one::finish, threads)));
-      accounts.forEach(
-          (kind, account) ->
-              System.out.printf(
-                  Locale.ROOT, "%s, its master killed (%d): %s%n", kind, ROUNDS, account.join()));
+      accounts.forEach((kind, account) ->
+          System.out.printf(
+              Locale.ROOT, "%s, its master killed (%d): %s%n", kind, ROUNDS, account.join()));
     }
   }
 
@@ -146,13 +145,11 @@ class ApplicationsIT {
   private static void awaitReplicas() {
     await()
         .atMost(WAIT_TIMEOUT)
-        .until(
-            () ->
-                cluster.view().shards().stream()
-                    .allMatch(
-                        shard ->
-                            shard.master().onlineReplicas() == REPLICAS
-                                && shard.replicas().stream().allMatch(CopyInfo::follows)));
+        .until(() ->
+            cluster.view().shards().stream()
+                .allMatch(shard ->
+                    shard.master().onlineReplicas() == REPLICAS
+                        && shard.replicas().stream().allMatch(CopyInfo::follows)));
   }
 
   /** Returns a run's key prefix, with a hash tag if the application needs a single shard. */
@@ -190,12 +187,11 @@ class ApplicationsIT {
     await()
         .atMost(WAIT_TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(
-            () -> {
-              try (RespClient client = RespClient.connect(server.address(), ANSWER_MS, "")) {
-                return client.call("SET", "first", "write").is("OK");
-              }
-            });
+        .until(() -> {
+          try (RespClient client = RespClient.connect(server.address(), ANSWER_MS, "")) {
+            return client.call("SET", "first", "write").is("OK");
+          }
+        });
   }
 
   private static void startCluster() {

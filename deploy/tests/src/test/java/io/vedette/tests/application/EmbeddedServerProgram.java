@@ -63,10 +63,9 @@ final class EmbeddedServerProgram {
   private static List<String> threads() {
     return Thread.getAllStackTraces().keySet().stream()
         // A thread that has just exited has no group.
-        .filter(
-            thread ->
-                thread.getThreadGroup() instanceof ThreadGroup group
-                    && !group.getName().equals("system"))
+        .filter(thread ->
+            thread.getThreadGroup() instanceof ThreadGroup group
+                && !group.getName().equals("system"))
         .map(Thread::getName)
         .filter(name -> !name.matches("main|Common-Cleaner|awaitility.*"))
         .toList();

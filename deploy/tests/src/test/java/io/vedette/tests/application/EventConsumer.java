@@ -69,12 +69,11 @@ final class EventConsumer implements AutoCloseable {
   List<StreamMessage<String, String>> take() {
     try {
       List<StreamMessage<String, String>> entries =
-          session.tryOnce(
-              redis ->
-                  redis.xreadgroup(
-                      Consumer.from(GROUP, name),
-                      XReadArgs.Builder.block(BLOCK).count(BATCH),
-                      StreamOffset.lastConsumed(stream)));
+          session.tryOnce(redis ->
+              redis.xreadgroup(
+                  Consumer.from(GROUP, name),
+                  XReadArgs.Builder.block(BLOCK).count(BATCH),
+                  StreamOffset.lastConsumed(stream)));
       account.deliveries.addAndGet(entries.size());
       return entries;
     } catch (RedisException e) {
@@ -85,15 +84,14 @@ final class EventConsumer implements AutoCloseable {
 
   private List<StreamMessage<String, String>> takeOver() {
     var claimed =
-        session.keepTrying(
-            redis ->
-                redis.xautoclaim(
-                    stream,
-                    new XAutoClaimArgs<String>()
-                        .consumer(Consumer.from(GROUP, name))
-                        .minIdleTime(CLAIM_IDLE_TIME)
-                        .startId(claimCursor)
-                        .count(BATCH)));
+        session.keepTrying(redis ->
+            redis.xautoclaim(
+                stream,
+                new XAutoClaimArgs<String>()
+                    .consumer(Consumer.from(GROUP, name))
+                    .minIdleTime(CLAIM_IDLE_TIME)
+                    .startId(claimCursor)
+                    .count(BATCH)));
     claimCursor = claimed.getId();
     account.takenOver.addAndGet(claimed.getMessages().size());
     return claimed.getMessages();
@@ -103,16 +101,15 @@ final class EventConsumer implements AutoCloseable {
     bookings++;
     String order = entry.getBody().get(ORDER);
     String booking = name + "#" + bookings;
-    session.keepTrying(
-        redis -> {
-          LettuceSession.transaction(
-              redis,
-              queued -> {
-                queued.hsetnx(books, order, booking);
-                queued.xack(stream, GROUP, entry.getId());
-              });
-          return booking;
-        });
+    session.keepTrying(redis -> {
+      LettuceSession.transaction(
+          redis,
+          queued -> {
+            queued.hsetnx(books, order, booking);
+            queued.xack(stream, GROUP, entry.getId());
+          });
+      return booking;
+    });
     if (booking.equals(session.keepTrying(redis -> redis.hget(books, order)))) {
       account.booked.computeIfAbsent(order, any -> new ConcurrentLinkedQueue<>()).add(booking);
     }

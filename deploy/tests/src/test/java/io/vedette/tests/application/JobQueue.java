@@ -127,11 +127,10 @@ final class JobQueue implements Application {
     try (JedisSession session = new JedisSession(database.at(), errors)) {
       await()
           .atMost(WAIT_TIMEOUT)
-          .until(
-              () -> {
-                workers.check();
-                return session.keepTrying(this::allDone);
-              });
+          .until(() -> {
+            workers.check();
+            return session.keepTrying(this::allDone);
+          });
       workers.end();
       check(session.keepTrying(jedis -> jedis.hgetAll(keys.done())));
       assertThat(session.keepTrying(this::allDone)).as("nothing waits or is in work").isTrue();
@@ -158,9 +157,8 @@ final class JobQueue implements Application {
     assertThat(done.keySet()).as("accepted jobs are done").containsAll(accepted);
     assertThat(attempted).as("only jobs that were pushed").containsAll(done.keySet());
     assertThat(account.performed.keySet()).as("what is noted was done").containsAll(done.keySet());
-    account.acknowledged.forEach(
-        (job, doings) ->
-            assertThat(doings).as("doings of %s that count", job).containsExactly(done.get(job)));
+    account.acknowledged.forEach((job, doings) ->
+        assertThat(doings).as("doings of %s that count", job).containsExactly(done.get(job)));
     assertThat(account.acknowledged.keySet())
         .as("acknowledged, and noted")
         .isEqualTo(done.keySet());

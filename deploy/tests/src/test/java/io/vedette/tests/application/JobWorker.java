@@ -78,10 +78,9 @@ final class JobWorker implements AutoCloseable {
       return left;
     }
     try {
-      return session.tryOnce(
-          jedis ->
-              jedis.blmove(
-                  keys.waiting(), mine, ListDirection.RIGHT, ListDirection.LEFT, BLOCK_SECONDS));
+      return session.tryOnce(jedis ->
+          jedis.blmove(
+              keys.waiting(), mine, ListDirection.RIGHT, ListDirection.LEFT, BLOCK_SECONDS));
     } catch (JedisException e) {
       return null;
     }
@@ -94,14 +93,13 @@ final class JobWorker implements AutoCloseable {
   private void acknowledge(String job) {
     doings++;
     String doing = name + "#" + doings;
-    session.keepTrying(
-        jedis -> {
-          try (AbstractTransaction transaction = jedis.multi()) {
-            transaction.lrem(keys.processing(name), 1, job);
-            transaction.hsetnx(keys.done(), job, doing);
-            return transaction.exec();
-          }
-        });
+    session.keepTrying(jedis -> {
+      try (AbstractTransaction transaction = jedis.multi()) {
+        transaction.lrem(keys.processing(name), 1, job);
+        transaction.hsetnx(keys.done(), job, doing);
+        return transaction.exec();
+      }
+    });
     if (doing.equals(session.keepTrying(jedis -> jedis.hget(keys.done(), job)))) {
       account.acknowledged.computeIfAbsent(job, any -> new ConcurrentLinkedQueue<>()).add(doing);
     }

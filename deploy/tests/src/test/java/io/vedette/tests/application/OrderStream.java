@@ -62,12 +62,11 @@ final class OrderStream implements Application {
 
   private void open() {
     try (LettuceSession session = session()) {
-      session.keepTrying(
-          redis ->
-              redis.xgroupCreate(
-                  StreamOffset.from(stream, "0"),
-                  EventConsumer.GROUP,
-                  XGroupCreateArgs.Builder.mkstream()));
+      session.keepTrying(redis ->
+          redis.xgroupCreate(
+              StreamOffset.from(stream, "0"),
+              EventConsumer.GROUP,
+              XGroupCreateArgs.Builder.mkstream()));
     }
     for (int i = 1; i <= CONSUMERS; i++) {
       EventConsumer consumer = consumer("consumer-" + i, session());
@@ -105,14 +104,12 @@ final class OrderStream implements Application {
     deaths.incrementAndGet();
     await()
         .atMost(WAIT_TIMEOUT)
-        .until(
-            () ->
-                session.keepTrying(
-                    redis ->
-                        !redis
-                            .xpending(stream, EventConsumer.GROUP)
-                            .getConsumerMessageCount()
-                            .containsKey(name)));
+        .until(() ->
+            session.keepTrying(redis ->
+                !redis
+                    .xpending(stream, EventConsumer.GROUP)
+                    .getConsumerMessageCount()
+                    .containsKey(name)));
   }
 
   @Override
@@ -128,11 +125,10 @@ final class OrderStream implements Application {
     try (LettuceSession session = session()) {
       await()
           .atMost(WAIT_TIMEOUT)
-          .until(
-              () -> {
-                consumers.check();
-                return session.keepTrying(this::allBooked);
-              });
+          .until(() -> {
+            consumers.check();
+            return session.keepTrying(this::allBooked);
+          });
       consumers.end();
       assertThat(session.keepTrying(this::allBooked)).as("nothing is left lying").isTrue();
       check(session);
@@ -168,11 +164,10 @@ final class OrderStream implements Application {
     assertThat(booked.keySet()).as("accepted orders are booked").containsAll(accepted.keySet());
     assertThat(booked.keySet()).as("all entries are booked").containsAll(orderOfEntry.values());
     assertThat(attempted).as("only orders that were sent").containsAll(booked.keySet());
-    account.booked.forEach(
-        (order, bookings) ->
-            assertThat(bookings)
-                .as("bookings of %s that count", order)
-                .containsExactly(booked.get(order)));
+    account.booked.forEach((order, bookings) ->
+        assertThat(bookings)
+            .as("bookings of %s that count", order)
+            .containsExactly(booked.get(order)));
     assertThat(account.booked.keySet()).as("confirmed, and booked").isEqualTo(booked.keySet());
   }
 

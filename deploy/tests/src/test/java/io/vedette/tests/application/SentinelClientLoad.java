@@ -145,15 +145,13 @@ final class SentinelClientLoad implements AutoCloseable {
     await()
         .atMost(WAIT_TIMEOUT)
         .dontCatchUncaughtExceptions()
-        .untilAsserted(
-            () -> {
-              threads.check();
-              before.forEach(
-                  (it, keys) ->
-                      assertThat(it.keys.getAsLong())
-                          .as("keys of %s %s; its errors: %s", it.name, when, it.errors.get())
-                          .isGreaterThan(keys + KEYS_PER_STEP));
-            });
+        .untilAsserted(() -> {
+          threads.check();
+          before.forEach((it, keys) ->
+              assertThat(it.keys.getAsLong())
+                  .as("keys of %s %s; its errors: %s", it.name, when, it.errors.get())
+                  .isGreaterThan(keys + KEYS_PER_STEP));
+        });
     System.out.println(LocalTime.now(ZoneOffset.UTC) + " all Sentinel clients work " + when);
   }
 

@@ -301,12 +301,8 @@ class ArchitectureTest {
                 .filter(type -> type.getPackageName().startsWith("io.vedette.sentinel"))
                 .filter(type -> !type.isRecord())
                 .flatMap(type -> type.getMethods().stream())
-                .filter(
-                    method ->
-                        method
-                            .getReturnType()
-                            .getName()
-                            .equals("java.util.Optional<java.lang.String>"))
+                .filter(method ->
+                    method.getReturnType().getName().equals("java.util.Optional<java.lang.String>"))
                 .map(JavaCodeUnit::getFullName))
         .isEmpty();
   }
@@ -338,17 +334,15 @@ class ArchitectureTest {
     }
     assertThat(gates)
         .hasSizeGreaterThan(20)
-        .allSatisfy(
-            (field, writers) ->
-                assertThat(writers).as(field).hasSize(1).doesNotContain("unchecked"));
+        .allSatisfy((field, writers) ->
+            assertThat(writers).as(field).hasSize(1).doesNotContain("unchecked"));
   }
 
   private static boolean checksTransition(JavaCodeUnit writer) {
     return writer.getMethodCallsFromSelf().stream()
-        .anyMatch(
-            call ->
-                call.getName().equals("transitionTo")
-                    && call.getTargetOwner().isAssignableTo(ProtocolState.class));
+        .anyMatch(call ->
+            call.getName().equals("transitionTo")
+                && call.getTargetOwner().isAssignableTo(ProtocolState.class));
   }
 
   @Test

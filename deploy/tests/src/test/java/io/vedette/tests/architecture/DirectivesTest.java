@@ -79,10 +79,9 @@ class DirectivesTest {
                 .lines()
                 .filter(line -> line.startsWith("| `"))
                 .map(line -> line.substring(2, line.indexOf(" |", 2)).replaceAll("\\(.*?\\)", "")));
-    unknown.removeIf(
-        name ->
-            !NAME.matcher(name).matches()
-                || kinds.stream().anyMatch(kind -> kind.inFile(name) != null));
+    unknown.removeIf(name ->
+        !NAME.matcher(name).matches()
+            || kinds.stream().anyMatch(kind -> kind.inFile(name) != null));
     assertThat(unknown).isEmpty();
   }
 

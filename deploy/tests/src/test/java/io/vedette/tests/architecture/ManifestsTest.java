@@ -147,11 +147,10 @@ class ManifestsTest {
             .toList();
     assertThat(statefulSets)
         .hasSize(2)
-        .allSatisfy(
-            set ->
-                assertThat(objects(containers(set).getFirst(), "volumeMounts"))
-                    .extracting(mount -> mount.get("mountPath").getAsString())
-                    .contains("/tmp"));
+        .allSatisfy(set ->
+            assertThat(objects(containers(set).getFirst(), "volumeMounts"))
+                .extracting(mount -> mount.get("mountPath").getAsString())
+                .contains("/tmp"));
   }
 
   /** With the tag {@code latest}, a restarted pod could run another release than its peers. */

@@ -158,12 +158,11 @@ class CommandTableIT {
       await(line.toString())
           .atMost(WAIT_TIMEOUT)
           .pollInterval(Duration.ofMillis(10))
-          .until(
-              () -> {
-                boolean there = !line.rule().shown(latest[0]).equals("[]");
-                latest[0] = there ? latest[0] : server.call(line.words());
-                return there;
-              });
+          .until(() -> {
+            boolean there = !line.rule().shown(latest[0]).equals("[]");
+            latest[0] = there ? latest[0] : server.call(line.words());
+            return there;
+          });
     }
 
     @Override

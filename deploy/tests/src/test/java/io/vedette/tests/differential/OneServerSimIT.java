@@ -155,11 +155,10 @@ class OneServerSimIT {
 
     void run() {
       new PlannedOperations(actual, log)
-          .runWith(
-              () -> {
-                compareBatch();
-                compareWatch();
-              });
+          .runWith(() -> {
+            compareBatch();
+            compareWatch();
+          });
       scheduler.runFor(2_000);
       actual.checkClients();
       assertEqual("messages", expected.received(), actual.received());

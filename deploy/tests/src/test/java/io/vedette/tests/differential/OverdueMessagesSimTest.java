@@ -57,201 +57,188 @@ class OverdueMessagesSimTest {
         SCRIPT + "2 {a}jobs {c}jobs #"
       })
   void aMessageThatIsNotForwardedFollowsTheOverdueOnes(String commands) {
-    runSeeds(
-        run -> {
-          run.stallAndWrite();
-          run.publish(commands);
-        });
+    runSeeds(run -> {
+      run.stallAndWrite();
+      run.publish(commands);
+    });
   }
 
   @Test
   void aWatchedTransactionDoesNotWait() {
-    runSeeds(
-        run -> {
-          run.master(2).occupyEventLoop(STALL_MS);
-          // One connection for each transaction would exceed the proxy's limit.
-          for (int i = 0; i < 300; i++) {
-            String commands = "WATCH @n|MULTI|INCR @n|PUBLISH news #|EXEC";
-            assertThat(run.publish(commands.replace("@", TAGS.get(i % 20 / 19))))
-                .isLessThan(i == 0 ? FIRST_WRITE_MS : LATER_WRITE_MS);
-            if (i % 30 == 0) {
-              run.write();
-            }
-          }
-          run.publish("PUBLISH news #");
-        });
+    runSeeds(run -> {
+      run.master(2).occupyEventLoop(STALL_MS);
+      // One connection for each transaction would exceed the proxy's limit.
+      for (int i = 0; i < 300; i++) {
+        String commands = "WATCH @n|MULTI|INCR @n|PUBLISH news #|EXEC";
+        assertThat(run.publish(commands.replace("@", TAGS.get(i % 20 / 19))))
+            .isLessThan(i == 0 ? FIRST_WRITE_MS : LATER_WRITE_MS);
+        if (i % 30 == 0) {
+          run.write();
+        }
+      }
+      run.publish("PUBLISH news #");
+    });
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"PING", "ACL SETUSER app on nopass allkeys allchannels +@all -keys|AUTH app x"})
   void aCrossShardScriptWaitsOnlyIfItMayPublish(String login) {
-    runSeeds(
-        run -> {
-          run.call(
-              "FUNCTION LOAD #!lua~name=jobs\n"
-                  + "redis.register_function('count',function(k)redis.call('incr',k[2])end)"
-                  + "redis.register_function('tell',function(k,a)redis.call('publish','news',a[1])end)");
-          run.call(login);
-          run.stallAndWrite();
-          for (String call : List.of("EVAL redis.call('incr',KEYS[2])", "FCALL count")) {
-            assertThat(run.call(call + " 2 {b}n {c}n")).as(call).isLessThan(2 * LATER_WRITE_MS);
-          }
-          run.publish("FCALL tell 2 {a}n {c}n #");
-        });
+    runSeeds(run -> {
+      run.call(
+          "FUNCTION LOAD #!lua~name=jobs\n"
+              + "redis.register_function('count',function(k)redis.call('incr',k[2])end)"
+              + "redis.register_function('tell',function(k,a)redis.call('publish','news',a[1])end)");
+      run.call(login);
+      run.stallAndWrite();
+      for (String call : List.of("EVAL redis.call('incr',KEYS[2])", "FCALL count")) {
+        assertThat(run.call(call + " 2 {b}n {c}n")).as(call).isLessThan(2 * LATER_WRITE_MS);
+      }
+      run.publish("FCALL tell 2 {a}n {c}n #");
+    });
   }
 
   @Test
   void aResetDoesNotLetMessagesOvertakeThoseOfAWatchedTransaction() {
-    runSeeds(
-        run -> {
-          run.delayFirstSender();
-          run.publish("WATCH {b}n|MULTI|INCR {b}n|PUBLISH news #|EXEC");
-          run.call("WATCH {b}n");
-          run.call("RESET");
-          run.publish("PUBLISH news #");
-        });
+    runSeeds(run -> {
+      run.delayFirstSender();
+      run.publish("WATCH {b}n|MULTI|INCR {b}n|PUBLISH news #|EXEC");
+      run.call("WATCH {b}n");
+      run.call("RESET");
+      run.publish("PUBLISH news #");
+    });
   }
 
   @Test
   void otherWritesAndBlockedClientsDoNotWait() {
-    runSeeds(
-        run -> {
-          run.stallAndWrite();
-          SimByteConnection worker = run.connect();
-          worker.send("BLPOP {b}urgent {c}urgent 0");
-          run.scheduler.runFor(LATER_WRITE_MS);
-          long startMs = run.scheduler.nowMs();
-          run.publish(SCRIPT + "1 {c}urgent #");
-          assertThat(worker.await(1).getFirst().items()).hasSize(2);
-          run.call("EVAL redis.call('incr',KEYS[2]) 2 {b}n {c}n|MSETNX {b}x 1 {c}x 1");
-          assertThat(run.scheduler.nowMs() - startMs).isLessThan(2 * LATER_WRITE_MS);
-        });
+    runSeeds(run -> {
+      run.stallAndWrite();
+      SimByteConnection worker = run.connect();
+      worker.send("BLPOP {b}urgent {c}urgent 0");
+      run.scheduler.runFor(LATER_WRITE_MS);
+      long startMs = run.scheduler.nowMs();
+      run.publish(SCRIPT + "1 {c}urgent #");
+      assertThat(worker.await(1).getFirst().items()).hasSize(2);
+      run.call("EVAL redis.call('incr',KEYS[2]) 2 {b}n {c}n|MSETNX {b}x 1 {c}x 1");
+      assertThat(run.scheduler.nowMs() - startMs).isLessThan(2 * LATER_WRITE_MS);
+    });
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"PUBLISH news #", SCRIPT + "1 {b}jobs #"})
   void aMessageDoesNotWaitForTheReplicasOfItsShard(String command) {
-    runSeeds(
-        run -> {
-          run.publish(command);
-          run.scheduler.runFor(LATER_WRITE_MS);
-          // The sender's shard still has a majority, and its messages still arrive.
-          run.network.delay(run.master(2), run.master(0), STALL_MS / 4);
-          run.network.delay(run.master(2), run.master(1), STALL_MS / 4);
-          assertThat(run.publish(command)).isLessThan(FIRST_WRITE_MS);
-          run.scheduler.runFor(LATER_WRITE_MS);
-          assertThat(run.received).isEqualTo(run.sent);
-        });
+    runSeeds(run -> {
+      run.publish(command);
+      run.scheduler.runFor(LATER_WRITE_MS);
+      // The sender's shard still has a majority, and its messages still arrive.
+      run.network.delay(run.master(2), run.master(0), STALL_MS / 4);
+      run.network.delay(run.master(2), run.master(1), STALL_MS / 4);
+      assertThat(run.publish(command)).isLessThan(FIRST_WRITE_MS);
+      run.scheduler.runFor(LATER_WRITE_MS);
+      assertThat(run.received).isEqualTo(run.sent);
+    });
   }
 
   @Test
   void onlyTheMessageWaitsForAnUnconfirmedSubscription() {
-    runSeeds(
-        run -> {
-          SimByteConnection waiter = run.connect();
-          waiter.call("SUBSCRIBE earlier");
-          run.network.delay(run.proxy, run.master(2), 1_000);
-          waiter.send("SUBSCRIBE result");
-          run.scheduler.runFor(10);
-          assertThat(run.call("MULTI|SET {b}result 1|PUBLISH result 1|EXEC"))
-              .isLessThan(FIRST_WRITE_MS);
-          assertThat(run.call("MULTI|SET {c}result 2|PUBLISH result 2|EXEC"))
-              .isLessThan(LATER_WRITE_MS);
-          assertThat(waiter.await(3).subList(1, 3))
-              .extracting(frame -> frame.items().getLast().text())
-              .containsExactly("1", "2");
-        });
+    runSeeds(run -> {
+      SimByteConnection waiter = run.connect();
+      waiter.call("SUBSCRIBE earlier");
+      run.network.delay(run.proxy, run.master(2), 1_000);
+      waiter.send("SUBSCRIBE result");
+      run.scheduler.runFor(10);
+      assertThat(run.call("MULTI|SET {b}result 1|PUBLISH result 1|EXEC"))
+          .isLessThan(FIRST_WRITE_MS);
+      assertThat(run.call("MULTI|SET {c}result 2|PUBLISH result 2|EXEC"))
+          .isLessThan(LATER_WRITE_MS);
+      assertThat(waiter.await(3).subList(1, 3))
+          .extracting(frame -> frame.items().getLast().text())
+          .containsExactly("1", "2");
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
   void aHandoverKeepsTheOrder(int shard) {
-    runSeeds(
-        run -> {
-          SimNode before = run.master(shard);
-          run.stallAndWrite();
-          run.writeUntil(
-              () -> run.master(shard) != before,
-              () -> run.cluster.sentinels().getFirst().requestFailover("shard-" + shard));
-        });
+    runSeeds(run -> {
+      SimNode before = run.master(shard);
+      run.stallAndWrite();
+      run.writeUntil(
+          () -> run.master(shard) != before,
+          () -> run.cluster.sentinels().getFirst().requestFailover("shard-" + shard));
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 4})
   void aReshardKeepsTheOrder(int shards) {
-    runSeeds(
-        run -> {
-          run.stallAndWrite();
-          run.writeUntil(
-              () ->
-                  run.cluster.topology().shards().size() == shards
-                      && run.cluster.topology().moves().isEmpty(),
-              () -> run.cluster.sentinels().getFirst().requestReshard(shards));
-        });
+    runSeeds(run -> {
+      run.stallAndWrite();
+      run.writeUntil(
+          () ->
+              run.cluster.topology().shards().size() == shards
+                  && run.cluster.topology().moves().isEmpty(),
+          () -> run.cluster.sentinels().getFirst().requestReshard(shards));
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 2})
   void aFailoverLosesOnlyMessagesOfTheFailedMaster(int shard) {
-    runSeeds(
-        run -> {
-          SimNode failed = run.master(shard);
-          run.stallAndWrite();
-          failed.kill();
-          run.scheduler.runFor(2 * STALL_MS);
-          run.write();
-          run.scheduler.runFor(LATER_WRITE_MS);
-          // The channels' master has had one batch, which holds the first message.
-          List<Integer> atRisk = shard == 0 ? run.sentByFirstShard : run.sent.subList(1, 2);
-          run.sent.removeAll(atRisk.stream().filter(it -> !run.received.contains(it)).toList());
-        });
+    runSeeds(run -> {
+      SimNode failed = run.master(shard);
+      run.stallAndWrite();
+      failed.kill();
+      run.scheduler.runFor(2 * STALL_MS);
+      run.write();
+      run.scheduler.runFor(LATER_WRITE_MS);
+      // The channels' master has had one batch, which holds the first message.
+      List<Integer> atRisk = shard == 0 ? run.sentByFirstShard : run.sent.subList(1, 2);
+      run.sent.removeAll(atRisk.stream().filter(it -> !run.received.contains(it)).toList());
+    });
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void thePausesOfAFailedProxyEnd(boolean isFrozen) {
-    runSeeds(
-        run -> {
-          run.stallAndWrite();
-          if (isFrozen) {
-            run.proxy.freeze();
-          } else {
-            run.proxy.kill();
-          }
-          run.scheduler.runFor(isFrozen ? 11_000 : STALL_MS);
-          assertThat(run.received).containsExactlyInAnyOrderElementsOf(run.sent);
-          run.received.sort(null);
-        });
+    runSeeds(run -> {
+      run.stallAndWrite();
+      if (isFrozen) {
+        run.proxy.freeze();
+      } else {
+        run.proxy.kill();
+      }
+      run.scheduler.runFor(isFrozen ? 11_000 : STALL_MS);
+      assertThat(run.received).containsExactlyInAnyOrderElementsOf(run.sent);
+      run.received.sort(null);
+    });
   }
 
   @Test
   void aLostConnectionToOneSenderKeepsTheOrderBehindAnother() {
-    runSeeds(
-        run -> {
-          run.connect().call("SUBSCRIBE other");
-          run.call("MULTI|INCR {c}n|PUBLISH other first|EXEC");
-          run.delayFirstSender();
-          run.publish(SCRIPT + "1 {b}jobs #");
-          run.call("MULTI|INCR {c}n|PUBLISH other second|EXEC");
-          run.network.reset(it -> it.owner() == run.proxy && it.remote() == run.master(1));
-          run.scheduler.runFor(LATER_WRITE_MS);
-          run.publish("PUBLISH news #");
-        });
+    runSeeds(run -> {
+      run.connect().call("SUBSCRIBE other");
+      run.call("MULTI|INCR {c}n|PUBLISH other first|EXEC");
+      run.delayFirstSender();
+      run.publish(SCRIPT + "1 {b}jobs #");
+      run.call("MULTI|INCR {c}n|PUBLISH other second|EXEC");
+      run.network.reset(it -> it.owner() == run.proxy && it.remote() == run.master(1));
+      run.scheduler.runFor(LATER_WRITE_MS);
+      run.publish("PUBLISH news #");
+    });
   }
 
   @Test
   void theConnectionOfALargeTransactionOutlastsItsOverdueMessage() {
-    runSeeds(
-        run -> {
-          run.delayFirstSender();
-          run.publish("MULTI|SET {b}large " + "x".repeat(1 << 20) + "|PUBLISH news #|EXEC");
-          SimByteConnection watcher = run.connect();
-          watcher.call("WATCH {b}n");
-          watcher.call("QUIT");
-          run.scheduler.runFor(LATER_WRITE_MS);
-          run.publish("PUBLISH news #");
-        });
+    runSeeds(run -> {
+      run.delayFirstSender();
+      run.publish("MULTI|SET {b}large " + "x".repeat(1 << 20) + "|PUBLISH news #|EXEC");
+      SimByteConnection watcher = run.connect();
+      watcher.call("WATCH {b}n");
+      watcher.call("QUIT");
+      run.scheduler.runFor(LATER_WRITE_MS);
+      run.publish("PUBLISH news #");
+    });
   }
 
   /** One client publishes increasing numbers, and a client of another proxy receives them. */

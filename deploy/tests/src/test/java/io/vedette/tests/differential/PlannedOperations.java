@@ -103,10 +103,8 @@ final class PlannedOperations {
       case HANDOVER -> handOver(each -> each.name().equals(shard.name()), master);
       case RESHARD -> reshard();
       case AOF_REWRITE ->
-          run(
-              () ->
-                  new SimByteConnection(operator, shard.masterCopy().endpoint())
-                      .send("BGREWRITEAOF"));
+          run(() ->
+              new SimByteConnection(operator, shard.masterCopy().endpoint()).send("BGREWRITEAOF"));
       case NODE_RESTART, FULL_RESYNC -> {
         handOver(_ -> true, master);
         run(master::kill);
@@ -115,11 +113,10 @@ final class PlannedOperations {
         run(master::start);
       }
       case REPLICA_STALL -> {
-        run(
-            () ->
-                shard
-                    .replicas()
-                    .forEach(it -> operator.network().block(cluster.node(it.node()), master)));
+        run(() ->
+            shard
+                .replicas()
+                .forEach(it -> operator.network().block(cluster.node(it.node()), master)));
         pause(1_800);
         run(operator.network()::heal);
       }
@@ -133,43 +130,40 @@ final class PlannedOperations {
 
   /** Hands over the node's masters among the selected shards, one at a time. */
   private void handOver(Predicate<Shard> selected, SimNode node) {
-    steps.add(
-        () -> {
-          if (!isSettled()) {
-            return false;
-          }
-          Optional<Shard> next =
-              cluster.topology().shards().stream()
-                  .filter(selected)
-                  .filter(it -> it.master().equals(node.host()))
-                  .findFirst();
-          next.ifPresent(it -> cluster.sentinels().getFirst().requestFailover(it.name()));
-          stepStartedAtMs = scheduler.nowMs();
-          return next.isEmpty();
-        });
+    steps.add(() -> {
+      if (!isSettled()) {
+        return false;
+      }
+      Optional<Shard> next =
+          cluster.topology().shards().stream()
+              .filter(selected)
+              .filter(it -> it.master().equals(node.host()))
+              .findFirst();
+      next.ifPresent(it -> cluster.sentinels().getFirst().requestFailover(it.name()));
+      stepStartedAtMs = scheduler.nowMs();
+      return next.isEmpty();
+    });
   }
 
   private void reshard() {
     int now = cluster.topology().shards().size();
     boolean grows = now == 1 || now < MAX_SHARDS && scheduler.random().nextBoolean();
     int wanted = grows ? now + 1 : now - 1;
-    steps.add(
-        () -> {
-          boolean isDone = cluster.topology().shards().size() == wanted;
-          if (!isDone && isSettled()) {
-            cluster.sentinels().getFirst().requestReshard(wanted);
-            stepStartedAtMs = scheduler.nowMs();
-          }
-          return isDone;
-        });
+    steps.add(() -> {
+      boolean isDone = cluster.topology().shards().size() == wanted;
+      if (!isDone && isSettled()) {
+        cluster.sentinels().getFirst().requestReshard(wanted);
+        stepStartedAtMs = scheduler.nowMs();
+      }
+      return isDone;
+    });
   }
 
   private void run(Runnable action) {
-    steps.add(
-        () -> {
-          action.run();
-          return true;
-        });
+    steps.add(() -> {
+      action.run();
+      return true;
+    });
   }
 
   private void pause(int maxMs) {

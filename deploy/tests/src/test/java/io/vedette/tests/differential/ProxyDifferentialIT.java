@@ -50,9 +50,8 @@ class ProxyDifferentialIT {
     prefix =
         IntStream.iterate(0, i -> i + 1)
             .mapToObj(i -> "{p" + i + "}")
-            .filter(
-                tag ->
-                    SlotSet.even(0, SHARDS).contains(KeyPlacement.DEFAULT.slotOf(Draw.bytes(tag))))
+            .filter(tag ->
+                SlotSet.even(0, SHARDS).contains(KeyPlacement.DEFAULT.slotOf(Draw.bytes(tag))))
             .findFirst()
             .orElseThrow();
   }

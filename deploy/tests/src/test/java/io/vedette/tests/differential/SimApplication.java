@@ -82,19 +82,17 @@ final class SimApplication {
     listen(forOthers, "SUBSCRIBE news", "SSUBSCRIBE orders", "PSUBSCRIBE __keyspace@*")
         .setListener(this::record);
     SimByteConnection worker = listen(forOthers);
-    worker.setListener(
-        job -> {
-          record(job);
-          worker.send(POP);
-        });
+    worker.setListener(job -> {
+      record(job);
+      worker.send(POP);
+    });
     worker.send(POP);
     SimByteConnection consumer =
         listen(forOthers, "XGROUP CREATE feed:a g 0 MKSTREAM", "XGROUP CREATE feed:b g 0 MKSTREAM");
-    consumer.setListener(
-        streams -> {
-          recordEntries(streams);
-          consumer.send(READ_GROUP);
-        });
+    consumer.setListener(streams -> {
+      recordEntries(streams);
+      consumer.send(READ_GROUP);
+    });
     consumer.send(READ_GROUP);
     cacheReader = listen(forOthers, "HELLO 3", "CLIENT TRACKING ON");
     cacheReader.setListener(this::updateCache);
@@ -151,9 +149,8 @@ final class SimApplication {
   void checkClients() {
     assertThat(listeners).as("connections").noneMatch(SimByteConnection::isClosed);
     Map.copyOf(cache)
-        .forEach(
-            (key, value) ->
-                assertThat(value.text()).as(key).isEqualTo(writer.call("GET " + key).text()));
+        .forEach((key, value) ->
+            assertThat(value.text()).as(key).isEqualTo(writer.call("GET " + key).text()));
   }
 
   /**

@@ -228,9 +228,8 @@ class SlowHandoverSimTest {
 
     void reshard(int shards) {
       cluster.sentinels().getFirst().requestReshard(shards);
-      await(
-          () ->
-              cluster.topology().shards().size() == shards && cluster.topology().moves().isEmpty());
+      await(() ->
+          cluster.topology().shards().size() == shards && cluster.topology().moves().isEmpty());
     }
 
     void finish() {

@@ -150,14 +150,13 @@ class SlowProxySimTest {
         application.clients.every(WRITE_PERIOD_MS, this::write);
         String pop = "BLPOP jobs:" + id + " 0";
         SimByteConnection worker = connect();
-        worker.setListener(
-            reply -> {
-              recordError(pop, reply);
-              if (!reply.isError()) {
-                popped.add(reply.items().getLast().text());
-              }
-              worker.send(pop);
-            });
+        worker.setListener(reply -> {
+          recordError(pop, reply);
+          if (!reply.isError()) {
+            popped.add(reply.items().getLast().text());
+          }
+          worker.send(pop);
+        });
         worker.send(pop);
       }
 

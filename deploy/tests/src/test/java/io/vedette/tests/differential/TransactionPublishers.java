@@ -70,9 +70,8 @@ final class TransactionPublishers {
   private List<Client> connect(SimApplication application) {
     List<Client> added =
         application.cluster.proxies().stream()
-            .map(
-                proxy ->
-                    new Client(proxy, new SimByteConnection(application.clients, proxy.address())))
+            .map(proxy ->
+                new Client(proxy, new SimByteConnection(application.clients, proxy.address())))
             .toList();
     clients.addAll(added);
     return added;
@@ -112,18 +111,17 @@ final class TransactionPublishers {
   void check() {
     assertThat(clients).as("clients that have all their replies").allMatch(Client::isIdle);
     assertThat(acknowledged).isNotEmpty();
-    acknowledged.forEach(
-        (channel, wanted) -> {
-          List<Long> got = received.getOrDefault(channel, List.of());
-          assertThat(wanted.stream().filter(it -> !got.contains(it)))
-              .as("missing on " + channel)
-              .isEmpty();
-          // A command that was answered with an error may have published its message.
-          assertThat(got.stream().filter(wanted::contains)).as(channel).doesNotHaveDuplicates();
-          if (!channel.equals(POOL)) {
-            assertInOrder(channel, _ -> true);
-          }
-        });
+    acknowledged.forEach((channel, wanted) -> {
+      List<Long> got = received.getOrDefault(channel, List.of());
+      assertThat(wanted.stream().filter(it -> !got.contains(it)))
+          .as("missing on " + channel)
+          .isEmpty();
+      // A command that was answered with an error may have published its message.
+      assertThat(got.stream().filter(wanted::contains)).as(channel).doesNotHaveDuplicates();
+      if (!channel.equals(POOL)) {
+        assertInOrder(channel, _ -> true);
+      }
+    });
     assertThat(calls.stream().filter(call -> isOvertaken(call) && !mayBeOverdue(call)))
         .as("overtaken on " + POOL)
         .isEmpty();
@@ -154,15 +152,13 @@ final class TransactionPublishers {
     return call.mayBeForwarded
         && calls.stream()
             .filter(other -> other.mayBeForwarded && other.client.proxy == call.client.proxy)
-            .anyMatch(
-                other -> {
-                  long dueMs = other.sentAtMs + MAX_HOLD_MS;
-                  long endMs =
-                      Math.max(
-                          other.answeredAtMs,
-                          receivedAtMs.getOrDefault(other.message, Long.MAX_VALUE));
-                  return dueMs <= Math.min(endMs, call.answeredAtMs) && call.sentAtMs <= endMs;
-                });
+            .anyMatch(other -> {
+              long dueMs = other.sentAtMs + MAX_HOLD_MS;
+              long endMs =
+                  Math.max(
+                      other.answeredAtMs, receivedAtMs.getOrDefault(other.message, Long.MAX_VALUE));
+              return dueMs <= Math.min(endMs, call.answeredAtMs) && call.sentAtMs <= endMs;
+            });
   }
 
   private final class Client {
@@ -186,20 +182,15 @@ final class TransactionPublishers {
       missingReplies = commands.length;
       boolean mayBeForwarded = !commands[0].startsWith("PUBLISH");
       long sentAtMs = scheduler.nowMs();
-      connection.setListener(
-          reply -> {
-            if (--missingReplies == 0 && !reply.isError() && !reply.isNull()) {
-              long sent = number == 0 ? Long.parseLong(reply.text()) : number;
-              acknowledged.computeIfAbsent(channel, _ -> new ArrayList<>()).add(sent);
-              calls.add(
-                  new Call(
-                      this,
-                      new Message(channel, sent),
-                      mayBeForwarded,
-                      sentAtMs,
-                      scheduler.nowMs()));
-            }
-          });
+      connection.setListener(reply -> {
+        if (--missingReplies == 0 && !reply.isError() && !reply.isNull()) {
+          long sent = number == 0 ? Long.parseLong(reply.text()) : number;
+          acknowledged.computeIfAbsent(channel, _ -> new ArrayList<>()).add(sent);
+          calls.add(
+              new Call(
+                  this, new Message(channel, sent), mayBeForwarded, sentAtMs, scheduler.nowMs()));
+        }
+      });
       List.of(commands).forEach(connection::send);
     }
   }

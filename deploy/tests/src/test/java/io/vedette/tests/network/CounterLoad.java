@@ -63,13 +63,12 @@ final class CounterLoad {
       await()
           .pollDelay(Duration.ZERO)
           .atMost(WAIT_TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(writer.acknowledged.get())
-                      .as(
-                          "writes of a client with the errors %s",
-                          writer.errors.stream().distinct().toList())
-                      .isGreaterThanOrEqualTo(goal));
+          .untilAsserted(() ->
+              assertThat(writer.acknowledged.get())
+                  .as(
+                      "writes of a client with the errors %s",
+                      writer.errors.stream().distinct().toList())
+                  .isGreaterThanOrEqualTo(goal));
     }
   }
 

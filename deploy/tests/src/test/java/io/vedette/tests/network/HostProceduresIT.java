@@ -341,10 +341,9 @@ class HostProceduresIT {
 
   private static void assertReleases(String status, String... processes) {
     assertThat(processes)
-        .allSatisfy(
-            name ->
-                assertThat(status)
-                    .containsPattern("(?m)^" + name + " .* " + Release.VERSION + " +running"));
+        .allSatisfy(name ->
+            assertThat(status)
+                .containsPattern("(?m)^" + name + " .* " + Release.VERSION + " +running"));
   }
 
   @Test

@@ -89,13 +89,12 @@ final class TestHaproxy {
     await()
         .atMost(WAIT_TIMEOUT)
         .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              Map<String, String> states = states();
-              states.values().removeIf(state -> state.startsWith("DOWN"));
-              assertThat(states).containsOnlyKeys(names);
-              assertThat(states.values()).containsOnly("UP L7OK");
-            });
+        .untilAsserted(() -> {
+          Map<String, String> states = states();
+          states.values().removeIf(state -> state.startsWith("DOWN"));
+          assertThat(states).containsOnlyKeys(names);
+          assertThat(states.values()).containsOnly("UP L7OK");
+        });
   }
 
   /** Returns each server's state and the result of its last check. */

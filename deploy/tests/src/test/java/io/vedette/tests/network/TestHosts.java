@@ -298,12 +298,11 @@ final class TestHosts implements AutoCloseable {
   }
 
   private Reply ask(Address at, int timeoutMs, String... command) throws IOException {
-    return onClient(
-        () -> {
-          try (RespClient client = RespClient.connect(at, timeoutMs, files.access())) {
-            return client.call(command);
-          }
-        });
+    return onClient(() -> {
+      try (RespClient client = RespClient.connect(at, timeoutMs, files.access())) {
+        return client.call(command);
+      }
+    });
   }
 
   /** Epoch and revision of the topology that this host's sentinel knows. */

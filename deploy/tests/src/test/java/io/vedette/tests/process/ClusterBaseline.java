@@ -79,12 +79,11 @@ final class ClusterBaseline {
       Map<String, Reply> current = settingsOf(server);
       settings
           .get(server)
-          .forEach(
-              (name, initial) -> {
-                if (!initial.equals(current.get(name))) {
-                  changed.put(name, initial.text());
-                }
-              });
+          .forEach((name, initial) -> {
+            if (!initial.equals(current.get(name))) {
+              changed.put(name, initial.text());
+            }
+          });
     }
     return changed;
   }

@@ -131,9 +131,8 @@ public final class Servers {
     await()
         .atMost(WAIT_TIMEOUT)
         .ignoreExceptions()
-        .untilAsserted(
-            () ->
-                assertThat(digest(replica)).isNotEqualTo("0".repeat(40)).isEqualTo(digest(master)));
+        .untilAsserted(() ->
+            assertThat(digest(replica)).isNotEqualTo("0".repeat(40)).isEqualTo(digest(master)));
   }
 
   /** Sends REPLICAOF and waits until the link is up. */
@@ -156,12 +155,11 @@ public final class Servers {
     assertThat(client.call("BGREWRITEAOF").text()).contains("file rewriting ");
     await()
         .atMost(WAIT_TIMEOUT)
-        .until(
-            () -> {
-              Map<String, String> info = info(client, "persistence");
-              return info.get("aof_rewrite_in_progress").equals("0")
-                  && info.get("aof_rewrite_scheduled").equals("0");
-            });
+        .until(() -> {
+          Map<String, String> info = info(client, "persistence");
+          return info.get("aof_rewrite_in_progress").equals("0")
+              && info.get("aof_rewrite_scheduled").equals("0");
+        });
     assertThat(info(client, "persistence", "aof_last_bgrewrite_status")).isEqualTo("ok");
   }
 }

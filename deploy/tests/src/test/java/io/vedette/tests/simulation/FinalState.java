@@ -146,9 +146,8 @@ final class FinalState {
     SimRespConnection connection = new SimRespConnection(clients, server);
     Optional<List<Reply>> replies = connection.download(commands, TIMEOUT_MS);
     connection.close();
-    return replies.orElseThrow(
-        () ->
-            new SimulationAborted(
-                SimViolation.Kind.KEY_STAYS_LOCKED, server + " does not answer " + commands));
+    return replies.orElseThrow(() ->
+        new SimulationAborted(
+            SimViolation.Kind.KEY_STAYS_LOCKED, server + " does not answer " + commands));
   }
 }

@@ -52,15 +52,14 @@ final class CoroutineLibrary {
   }
 
   private static LuaFunction wrap(Coroutine coroutine) {
-    return new JavaFunction(
-        args -> {
-          try {
-            return coroutine.resume(args);
-          } catch (LuaError e) {
-            throw e.value() instanceof LuaString || e.value() instanceof Double
-                ? LuaError.here(LuaNumber.text(e.value()))
-                : e;
-          }
-        });
+    return new JavaFunction(args -> {
+      try {
+        return coroutine.resume(args);
+      } catch (LuaError e) {
+        throw e.value() instanceof LuaString || e.value() instanceof Double
+            ? LuaError.here(LuaNumber.text(e.value()))
+            : e;
+      }
+    });
   }
 }

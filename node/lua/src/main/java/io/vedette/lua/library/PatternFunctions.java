@@ -80,19 +80,18 @@ final class PatternFunctions {
     LuaString text = Arguments.string(args, 0);
     LuaString pattern = Arguments.string(args, 1);
     int[] next = {0};
-    return new JavaFunction(
-        _ -> {
-          Matcher matcher = new Matcher(text, pattern);
-          for (int at = next[0]; at <= text.length(); at++) {
-            int end = matcher.match(at, 0);
-            if (end >= 0) {
-              next[0] = end == at ? end + 1 : end;
-              return matcher.captures(at, end);
-            }
-          }
-          next[0] = text.length() + 1;
-          return LuaFunction.NOTHING;
-        });
+    return new JavaFunction(_ -> {
+      Matcher matcher = new Matcher(text, pattern);
+      for (int at = next[0]; at <= text.length(); at++) {
+        int end = matcher.match(at, 0);
+        if (end >= 0) {
+          next[0] = end == at ? end + 1 : end;
+          return matcher.captures(at, end);
+        }
+      }
+      next[0] = text.length() + 1;
+      return LuaFunction.NOTHING;
+    });
   }
 
   private static Object replace(Object[] args) {

@@ -101,10 +101,9 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
   public static Behavior<Command> create(
       ProxyConfig config, ProxyPort port, long incarnation, ControlTransport wire) {
     Behavior<Command> actor =
-        Behaviors.setup(
-            context ->
-                Behaviors.withTimers(
-                    timers -> new ProxyActor(context, timers, config, port, incarnation, wire)));
+        Behaviors.setup(context ->
+            Behaviors.withTimers(
+                timers -> new ProxyActor(context, timers, config, port, incarnation, wire)));
     return Behaviors.supervise(actor).onFailure(Throwable.class, SupervisorStrategy.resume());
   }
 
@@ -132,11 +131,10 @@ public final class ProxyActor extends AbstractOnMessageBehavior<ProxyActor.Comma
     if (topology.isNone()) {
       levelGuard
           .onTopology(update, MonotonicClock.nowMs())
-          .ifPresent(
-              reason -> {
-                LOG.error("{}", reason);
-                member.halt(1);
-              });
+          .ifPresent(reason -> {
+            LOG.error("{}", reason);
+            member.halt(1);
+          });
     }
   }
 

@@ -132,11 +132,10 @@ public final class ProxyGuardian {
             List.of(Role.PROXY),
             values.get(ControlDirectives.ZONE),
             config.sentinels());
-    wire.allowTakeover(
-        takeoverListener -> {
-          port.share(takeoverListener);
-          web.share();
-        });
+    wire.allowTakeover(takeoverListener -> {
+      port.share(takeoverListener);
+      web.share();
+    });
     LOG.info(
         "{} of database {} listens on {} port {}, control {}{}",
         config.name(),
@@ -213,16 +212,15 @@ public final class ProxyGuardian {
 
   private static Behavior<Void> guardian(
       ProxyConfig config, ProxyPort port, ControlTransport wire) {
-    return Behaviors.setup(
-        context -> {
-          context.getSystem().getWhenTerminated().thenRun(wire::close);
-          wire.receive(
-              Role.PROXY,
-              ProxyActor.receiver(
-                  context.spawn(
-                      ProxyActor.create(config, port, wire.incarnation(), wire),
-                      ControlPlane.PROXY_ACTOR)));
-          return Behaviors.empty();
-        });
+    return Behaviors.setup(context -> {
+      context.getSystem().getWhenTerminated().thenRun(wire::close);
+      wire.receive(
+          Role.PROXY,
+          ProxyActor.receiver(
+              context.spawn(
+                  ProxyActor.create(config, port, wire.incarnation(), wire),
+                  ControlPlane.PROXY_ACTOR)));
+      return Behaviors.empty();
+    });
   }
 }

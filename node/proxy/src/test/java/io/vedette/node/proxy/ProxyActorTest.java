@@ -46,11 +46,10 @@ class ProxyActorTest {
                       .withSentinels(SentinelGroup.NONE.withFeatureLevel(FeatureLevel.SUPPORTED))));
       // Sentinels repeat the update until the proxy announces its version.
       await()
-          .until(
-              () -> {
-                actor.tell(update);
-                return port.readinessProblems().isEmpty();
-              });
+          .until(() -> {
+            actor.tell(update);
+            return port.readinessProblems().isEmpty();
+          });
     } finally {
       kit.shutdownTestKit();
     }

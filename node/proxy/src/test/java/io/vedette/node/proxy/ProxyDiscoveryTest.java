@@ -40,11 +40,10 @@ class ProxyDiscoveryTest {
       firstWire.users().publish("anna", "off");
 
       await()
-          .until(
-              () -> {
-                second.announceToPeers();
-                return !operator.ask("CLIENT KILL ID " + id).equals(":0");
-              });
+          .until(() -> {
+            second.announceToPeers();
+            return !operator.ask("CLIENT KILL ID " + id).equals(":0");
+          });
 
       assertThat(worker.reply()).isNull();
       assertThat(secondWire.users().texts()).as("sent before CLIENT KILL").containsKey("anna");

@@ -51,17 +51,15 @@ class ProxyOpeningTest {
       int breakMicros = random.nextInt(2 * LATEST_MICROS);
       try (ProxyPort proxy = ProxyPorts.open(port, eventLoops)) {
         work.add(
-            start(
-                () -> {
-                  pause(topologyMicros);
-                  proxy.onTopology(ProxyPorts.topology(List.of(first, second), 1));
-                }));
+            start(() -> {
+              pause(topologyMicros);
+              proxy.onTopology(ProxyPorts.topology(List.of(first, second), 1));
+            }));
         work.add(
-            start(
-                () -> {
-                  pause(breakMicros);
-                  first.breakConnections();
-                }));
+            start(() -> {
+              pause(breakMicros);
+              first.breakConnections();
+            }));
         for (Future<?> each : work) {
           each.get();
         }
@@ -75,11 +73,10 @@ class ProxyOpeningTest {
 
   private static Future<?> start(Work work) {
     FutureTask<Void> task =
-        new FutureTask<>(
-            () -> {
-              work.run();
-              return null;
-            });
+        new FutureTask<>(() -> {
+          work.run();
+          return null;
+        });
     Thread.startVirtualThread(task);
     return task;
   }

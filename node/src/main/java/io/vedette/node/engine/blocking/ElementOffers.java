@@ -126,12 +126,11 @@ public final class ElementOffers {
       return;
     }
     List<Session> late = new ArrayList<>();
-    open.forEach(
-        (connection, offers) -> {
-          if (offers.values().stream().anyMatch(each -> nowMs - each.sinceMs >= WAIT_TIMEOUT_MS)) {
-            late.add(connection);
-          }
-        });
+    open.forEach((connection, offers) -> {
+      if (offers.values().stream().anyMatch(each -> nowMs - each.sinceMs >= WAIT_TIMEOUT_MS)) {
+        late.add(connection);
+      }
+    });
     for (Session connection : late) {
       left(connection);
       silent.add(connection);

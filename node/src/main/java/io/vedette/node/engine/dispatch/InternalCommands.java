@@ -205,11 +205,10 @@ public final class InternalCommands {
   private void apply(int database, CommandBatch batch, int command, boolean publishesEvents) {
     boolean[] hasEvents = {false};
     KeyspaceEvents.Filter filter =
-        events.setFilter(
-            (_, _, _, _, _) -> {
-              hasEvents[0] = true;
-              return !publishesEvents;
-            });
+        events.setFilter((_, _, _, _, _) -> {
+          hasEvents[0] = true;
+          return !publishesEvents;
+        });
     long transactionTimeMs = keyspace.nowMs();
     replayer.executeWithoutExpiry(batch, command, database);
     if (publishesEvents

@@ -34,11 +34,10 @@ public final class ShardActor extends AbstractOnMessageBehavior<ShardMessage> {
   }
 
   private static Behavior<ShardMessage> create(ShardRunner copy) {
-    return Behaviors.setup(
-        context -> {
-          copy.children().bind(context);
-          return new ShardActor(context, copy.handOver(context.getSelf()::tell));
-        });
+    return Behaviors.setup(context -> {
+      copy.children().bind(context);
+      return new ShardActor(context, copy.handOver(context.getSelf()::tell));
+    });
   }
 
   @Override

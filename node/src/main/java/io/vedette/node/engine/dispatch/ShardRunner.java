@@ -41,15 +41,14 @@ public final class ShardRunner implements ShardInbox {
       Runnable requestActorStart) {
     this.loop = loop;
     this.children = new ChildActorsAdapter(requestActorStart);
-    loop.execute(
-        () -> {
-          try {
-            begin(assembly);
-            ticker.add(handler::onTickDue);
-          } catch (RuntimeException | Error e) {
-            failed.accept(e);
-          }
-        });
+    loop.execute(() -> {
+      try {
+        begin(assembly);
+        ticker.add(handler::onTickDue);
+      } catch (RuntimeException | Error e) {
+        failed.accept(e);
+      }
+    });
   }
 
   private void begin(Function<ShardRuntime, ShardMessageHandler> assembly) {
@@ -76,14 +75,13 @@ public final class ShardRunner implements ShardInbox {
 
   /** A message that was sent just before the actor started is forwarded to the actor. */
   private void sendToLoop(ShardMessage message) {
-    loop.execute(
-        () -> {
-          if (isActor) {
-            way.tell(message);
-          } else {
-            handler.on(message);
-          }
-        });
+    loop.execute(() -> {
+      if (isActor) {
+        way.tell(message);
+      } else {
+        handler.on(message);
+      }
+    });
   }
 
   ChildActorsAdapter children() {
@@ -93,12 +91,11 @@ public final class ShardRunner implements ShardInbox {
   /** Routes all further messages through the copy's actor. Called on the shard's thread. */
   ShardMessageHandler handOver(ShardInbox actor) {
     // Switch in a task of its own, so that the messages already queued on the loop run first.
-    loop.execute(
-        () -> {
-          way = actor;
-          isActor = true;
-          actor.tell(ShardMessage.ActorStarted.INSTANCE);
-        });
+    loop.execute(() -> {
+      way = actor;
+      isActor = true;
+      actor.tell(ShardMessage.ActorStarted.INSTANCE);
+    });
     return handler;
   }
 }

@@ -111,16 +111,15 @@ public final class ShardPort {
    */
   public void listen(UnixSocket socket) throws IOException {
     await(
-        onLoop(
-            () -> {
-              socket.prepare();
-              unixSocket =
-                  ListeningSockets.bind(
-                      accepting(transport.unixListener(loop), connection -> {}),
-                      transport.unixAddress(socket.path()),
-                      socket.path());
-              socket.protect();
-            }));
+        onLoop(() -> {
+          socket.prepare();
+          unixSocket =
+              ListeningSockets.bind(
+                  accepting(transport.unixListener(loop), connection -> {}),
+                  transport.unixAddress(socket.path()),
+                  socket.path());
+          socket.protect();
+        }));
   }
 
   private interface Task {
@@ -129,11 +128,10 @@ public final class ShardPort {
 
   private Future<Void> onLoop(Task task) {
     FutureTask<Void> result =
-        new FutureTask<>(
-            () -> {
-              task.run();
-              return null;
-            });
+        new FutureTask<>(() -> {
+          task.run();
+          return null;
+        });
     if (loop.inEventLoop()) {
       result.run();
     } else {
@@ -156,13 +154,12 @@ public final class ShardPort {
 
   /** Stops listening; open connections stay open. */
   public void close() {
-    loop.execute(
-        () -> {
-          sockets.close();
-          tlsSockets.close();
-          if (unixSocket != null) {
-            unixSocket.close();
-          }
-        });
+    loop.execute(() -> {
+      sockets.close();
+      tlsSockets.close();
+      if (unixSocket != null) {
+        unixSocket.close();
+      }
+    });
   }
 }

@@ -21,16 +21,14 @@ final class AofCleanupActor {
   private AofCleanupActor() {}
 
   static Behavior<FileStamp> create() {
-    return Behaviors.setup(
-        context ->
-            Behaviors.receiveMessage(
-                file -> {
-                  try {
-                    file.delete();
-                  } catch (IOException | RuntimeException | Error e) {
-                    LOG.warn("Cannot delete {}: {}", file.path(), e.getMessage());
-                  }
-                  return Behaviors.same();
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.receiveMessage(file -> {
+          try {
+            file.delete();
+          } catch (IOException | RuntimeException | Error e) {
+            LOG.warn("Cannot delete {}: {}", file.path(), e.getMessage());
+          }
+          return Behaviors.same();
+        }));
   }
 }

@@ -13,20 +13,18 @@ public final class AofDirectives {
   public static final Directive<String> APPENDFILENAME =
       Directive.text("appendfilename", "appendonly.aof")
           .immutable()
-          .unless(
-              name ->
-                  name.isEmpty() || name.contains("/")
-                      ? "appendfilename can't be a path, just a filename"
-                      : null);
+          .unless(name ->
+              name.isEmpty() || name.contains("/")
+                  ? "appendfilename can't be a path, just a filename"
+                  : null);
 
   public static final Directive<String> APPENDDIRNAME =
       Directive.text("appenddirname", "appendonlydir")
           .immutable()
-          .unless(
-              name ->
-                  name.isEmpty() || name.contains("/")
-                      ? "appenddirname can't be a path, just a dirname"
-                      : null);
+          .unless(name ->
+              name.isEmpty() || name.contains("/")
+                  ? "appenddirname can't be a path, just a dirname"
+                  : null);
 
   public static final Directive<Boolean> NO_APPENDFSYNC_ON_REWRITE =
       Directive.yesNo("no-appendfsync-on-rewrite", false);

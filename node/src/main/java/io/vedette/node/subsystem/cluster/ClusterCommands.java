@@ -141,23 +141,22 @@ final class ClusterCommands {
   private void links(Execution x) {
     Map<ClusterNode, Session> links = clusterContext.links(known());
     x.reply().array(links.size());
-    links.forEach(
-        (node, session) -> {
-          long bytes = session.socket().outputBytes();
-          x.reply().map(6);
-          x.reply().bulk("direction");
-          x.reply().bulk(session.kind() == ClientKind.MASTER ? "to" : "from");
-          x.reply().bulk("node");
-          x.reply().bulk(node.id());
-          x.reply().bulk("create-time");
-          x.reply().integer(session.connectedAtMs());
-          x.reply().bulk("events");
-          x.reply().bulk(bytes > 0 ? "rw" : "r");
-          x.reply().bulk("send-buffer-allocated");
-          x.reply().integer(bytes);
-          x.reply().bulk("send-buffer-used");
-          x.reply().integer(bytes);
-        });
+    links.forEach((node, session) -> {
+      long bytes = session.socket().outputBytes();
+      x.reply().map(6);
+      x.reply().bulk("direction");
+      x.reply().bulk(session.kind() == ClientKind.MASTER ? "to" : "from");
+      x.reply().bulk("node");
+      x.reply().bulk(node.id());
+      x.reply().bulk("create-time");
+      x.reply().integer(session.connectedAtMs());
+      x.reply().bulk("events");
+      x.reply().bulk(bytes > 0 ? "rw" : "r");
+      x.reply().bulk("send-buffer-allocated");
+      x.reply().integer(bytes);
+      x.reply().bulk("send-buffer-used");
+      x.reply().integer(bytes);
+    });
   }
 
   private void scan(Execution x) {

@@ -136,15 +136,14 @@ final class ClusterReplies {
 
   private static void write(ReplyBuffer reply, Map<String, Object> fields) {
     reply.map(fields.size());
-    fields.forEach(
-        (name, value) -> {
-          reply.bulk(name);
-          if (value instanceof Number number) {
-            reply.integer(number.longValue());
-          } else {
-            reply.bulk((String) value);
-          }
-        });
+    fields.forEach((name, value) -> {
+      reply.bulk(name);
+      if (value instanceof Number number) {
+        reply.integer(number.longValue());
+      } else {
+        reply.bulk((String) value);
+      }
+    });
   }
 
   private boolean isOnline(ClusterNode node) {

@@ -29,11 +29,10 @@ public final class ClusterSubsystem implements Subsystem {
     ClusterPubSub broadcasts = new ClusterPubSub(membership, replication, slots, pubSub, control);
     CopyMaintenanceNotifier notifier = new CopyMaintenanceNotifier(copy, membership.shard(), slots);
     HandoverReports reports = new HandoverReports(copy, replication, control.control());
-    control.onFenceAck(
-        () -> {
-          notifier.onFenceAck();
-          reports.onFence();
-        });
+    control.onFenceAck(() -> {
+      notifier.onFenceAck();
+      reports.onFence();
+    });
     copy.settings().subscribe(ClusterDirectives.CLUSTER_CLIENTS, broadcasts::follow);
     copy.settings()
         .subscribe(
@@ -41,8 +40,7 @@ public final class ClusterSubsystem implements Subsystem {
             isOn ->
                 commands
                     .handlers()
-                    .forEach(
-                        (name, handler) ->
-                            copy.commands().overrideUnsupported(name, isOn ? handler : null)));
+                    .forEach((name, handler) ->
+                        copy.commands().overrideUnsupported(name, isOn ? handler : null)));
   }
 }

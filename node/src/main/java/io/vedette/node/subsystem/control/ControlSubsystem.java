@@ -208,11 +208,10 @@ public final class ControlSubsystem implements Subsystem {
     ProxyWaits.register(copy, replication);
     copy.commands().register("vedette|database", database::check);
     confirm.enableProxyNotifications();
-    replicationSubsystem.onSynced(
-        () -> {
-          control.onSynced();
-          restarts.update();
-        });
+    replicationSubsystem.onSynced(() -> {
+      control.onSynced();
+      restarts.update();
+    });
     replication.addListener(
         new ReplicationListener() {
           @Override
@@ -259,9 +258,8 @@ public final class ControlSubsystem implements Subsystem {
     Optional<CopyWeight> weight =
         checksAwaitingWeight.isEmpty() ? Optional.empty() : slots.weight();
     if (weight.isPresent()) {
-      checksAwaitingWeight.forEach(
-          (sentinel, seq) ->
-              outbox.send(sentinel, publish(control.report(seq, clock.leaseMs()), weight)));
+      checksAwaitingWeight.forEach((sentinel, seq) ->
+          outbox.send(sentinel, publish(control.report(seq, clock.leaseMs()), weight)));
       checksAwaitingWeight.clear();
     }
   }

@@ -191,11 +191,10 @@ public final class CutSubsystem implements Subsystem {
       fields.put("placement", placement().toString());
     }
     out.array(2 * (fields.size() + 2));
-    fields.forEach(
-        (name, value) -> {
-          out.bulk(name);
-          out.bulk(value);
-        });
+    fields.forEach((name, value) -> {
+      out.bulk(name);
+      out.bulk(value);
+    });
     report("locks", locks(), out);
     report("commits", commits(), out);
   }

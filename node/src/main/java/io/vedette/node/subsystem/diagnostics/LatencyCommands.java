@@ -44,14 +44,13 @@ final class LatencyCommands {
     x.reply().array(monitor.events().size());
     monitor
         .events()
-        .forEach(
-            (event, series) -> {
-              x.reply().array(4);
-              x.reply().bulk(event);
-              x.reply().integer(series.latest().atSeconds());
-              x.reply().integer(series.latest().tookMs());
-              x.reply().integer(series.worstMs());
-            });
+        .forEach((event, series) -> {
+          x.reply().array(4);
+          x.reply().bulk(event);
+          x.reply().integer(series.latest().atSeconds());
+          x.reply().integer(series.latest().tookMs());
+          x.reply().integer(series.worstMs());
+        });
   }
 
   private void history(Execution x) {
@@ -109,11 +108,10 @@ final class LatencyCommands {
       x.reply().integer(histograms.calls(spec));
       x.reply().bulk("histogram_usec");
       x.reply().map(buckets.size());
-      buckets.forEach(
-          (micros, calls) -> {
-            x.reply().integer(micros);
-            x.reply().integer(calls);
-          });
+      buckets.forEach((micros, calls) -> {
+        x.reply().integer(micros);
+        x.reply().integer(calls);
+      });
     }
   }
 

@@ -139,15 +139,14 @@ public final class LatencyMonitor {
         .sorted(
             Comparator.comparingLong(
                 (Map.Entry<String, LatencySeries> e) -> -e.getValue().worstMs()))
-        .forEach(
-            e -> {
-              LatencySeries series = e.getValue();
-              text.append("* ").append(e.getKey()).append(": ");
-              text.append(series.samples().size()).append(" seconds with such events, mean ");
-              text.append(series.meanMs()).append(" ms, worst ");
-              text.append(series.worstMs()).append(" ms.\n");
-              text.append("  ").append(advice(e.getKey())).append('\n');
-            });
+        .forEach(e -> {
+          LatencySeries series = e.getValue();
+          text.append("* ").append(e.getKey()).append(": ");
+          text.append(series.samples().size()).append(" seconds with such events, mean ");
+          text.append(series.meanMs()).append(" ms, worst ");
+          text.append(series.worstMs()).append(" ms.\n");
+          text.append("  ").append(advice(e.getKey())).append('\n');
+        });
     return text.toString();
   }
 

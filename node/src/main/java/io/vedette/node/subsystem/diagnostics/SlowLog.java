@@ -127,11 +127,8 @@ public final class SlowLog {
         .filter(entry -> entry.awaitsReport && entry.tookMicros() <= maxMicros)
         .filter(entry -> entry.atMs >= startMs - MAX_TRANSIT_MS)
         .filter(entry -> Arrays.deepEquals(entry.command.arguments(), arguments))
-        .reduce(
-            (newer, older) ->
-                newer.distanceMs(startMs, endMs) < older.distanceMs(startMs, endMs)
-                    ? newer
-                    : older);
+        .reduce((newer, older) ->
+            newer.distanceMs(startMs, endMs) < older.distanceMs(startMs, endMs) ? newer : older);
   }
 
   /**

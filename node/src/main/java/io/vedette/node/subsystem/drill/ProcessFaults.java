@@ -92,14 +92,13 @@ final class ProcessFaults implements DrillCommand.Faults {
     Thread.ofPlatform()
         .daemon()
         .name("drill")
-        .start(
-            () -> {
-              try {
-                TimeUnit.MILLISECONDS.sleep(ANSWER_MS);
-                fault.run();
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        .start(() -> {
+          try {
+            TimeUnit.MILLISECONDS.sleep(ANSWER_MS);
+            fault.run();
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
   }
 }

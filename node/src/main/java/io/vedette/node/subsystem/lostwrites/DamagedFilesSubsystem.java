@@ -114,14 +114,13 @@ public final class DamagedFilesSubsystem implements Subsystem {
   private void moveFiles() {
     Path snapshot = directory.resolve(copy.settings().get(SnapshotDirectives.DBFILENAME));
     Path aofDirectory = directory.resolve(copy.settings().get(AofDirectives.APPENDDIRNAME));
-    preservation.add(
-        () -> {
-          try {
-            return new Moved(ReplacedFiles.moveDamaged(directory, snapshot, aofDirectory));
-          } catch (IOException | RuntimeException | Error e) {
-            return new Failed(e.toString());
-          }
-        });
+    preservation.add(() -> {
+      try {
+        return new Moved(ReplacedFiles.moveDamaged(directory, snapshot, aofDirectory));
+      } catch (IOException | RuntimeException | Error e) {
+        return new Failed(e.toString());
+      }
+    });
   }
 
   private void on(Result result) {

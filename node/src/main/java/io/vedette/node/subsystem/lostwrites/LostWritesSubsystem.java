@@ -119,11 +119,8 @@ public final class LostWritesSubsystem implements Subsystem, ReplicationListener
             Instant.ofEpochMilli(copy.clock().wallMs()),
             replication
                 .master()
-                .map(
-                    master ->
-                        master.isArchive()
-                            ? LostWritesHeader.OTHER_SITE
-                            : master.endpoint().toString())
+                .map(master ->
+                    master.isArchive() ? LostWritesHeader.OTHER_SITE : master.endpoint().toString())
                 .orElse(""),
             replication.history().idAfter(from),
             from,

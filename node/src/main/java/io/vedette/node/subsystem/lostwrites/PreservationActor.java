@@ -19,10 +19,9 @@ final class PreservationActor {
   }
 
   static Behavior<Void> create(Runnable task) {
-    return Behaviors.setup(
-        _ -> {
-          task.run();
-          return Behaviors.stopped();
-        });
+    return Behaviors.setup(_ -> {
+      task.run();
+      return Behaviors.stopped();
+    });
   }
 }

@@ -112,9 +112,8 @@ public final class ReplacedFilesSubsystem implements Subsystem, ReplicationListe
       // A rewrite may have merged the lost writes into the AOF's base, from which no lost-writes
       // file can be made.
       aof.place()
-          .ifPresent(
-              files ->
-                  keepFilesIf(() -> !AofBacklogReader.holds(files, sharedBytes), MAY_LACK_WRITES));
+          .ifPresent(files ->
+              keepFilesIf(() -> !AofBacklogReader.holds(files, sharedBytes), MAY_LACK_WRITES));
     }
   }
 
@@ -124,18 +123,17 @@ public final class ReplacedFilesSubsystem implements Subsystem, ReplicationListe
     Path snapshot = saver.settings().path();
     Path aofDirectory = directory.resolve(copy.settings().get(AofDirectives.APPENDDIRNAME));
     long keys = copy.keyspace().size();
-    preservation.add(
-        () -> {
-          try {
-            Optional<Path> kept =
-                isNeeded.getAsBoolean()
-                    ? ReplacedFiles.keep(directory, snapshot, aofDirectory)
-                    : Optional.empty();
-            return kept.isPresent() ? new Kept(kept.get(), reason, keys) : new Skipped();
-          } catch (IOException | RuntimeException | Error e) {
-            return new Failed(e.toString());
-          }
-        });
+    preservation.add(() -> {
+      try {
+        Optional<Path> kept =
+            isNeeded.getAsBoolean()
+                ? ReplacedFiles.keep(directory, snapshot, aofDirectory)
+                : Optional.empty();
+        return kept.isPresent() ? new Kept(kept.get(), reason, keys) : new Skipped();
+      } catch (IOException | RuntimeException | Error e) {
+        return new Failed(e.toString());
+      }
+    });
   }
 
   private void on(Result result) {

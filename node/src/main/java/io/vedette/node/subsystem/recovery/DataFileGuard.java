@@ -119,15 +119,14 @@ public final class DataFileGuard {
         ? fileOrigin
         : topology
             .shard(shardName)
-            .map(
-                shard ->
-                    new ShardOrigin(
-                        database,
-                        shardName,
-                        shard.epoch(),
-                        topology.handovers(),
-                        shard.slots(),
-                        topology.placement()));
+            .map(shard ->
+                new ShardOrigin(
+                    database,
+                    shardName,
+                    shard.epoch(),
+                    topology.handovers(),
+                    shard.slots(),
+                    topology.placement()));
   }
 
   private void check(Shard shard) {

@@ -47,11 +47,10 @@ public record DataFiles(
   /** Returns the newest AOF that was set aside, if the AOF's directory is left without one. */
   Optional<Path> keptInPlaceOfAof() {
     return aof.filter(place -> !hasAof() && Files.exists(place.directory()))
-        .flatMap(
-            place ->
-                KeptFiles.existing(place.directory())
-                    .filter(kept -> Files.exists(kept.resolve(place.manifest().getFileName())))
-                    .reduce((_, newer) -> newer));
+        .flatMap(place ->
+            KeptFiles.existing(place.directory())
+                .filter(kept -> Files.exists(kept.resolve(place.manifest().getFileName())))
+                .reduce((_, newer) -> newer));
   }
 
   /** Returns the snapshot or the AOF directory, whichever this data was loaded from. */

@@ -28,11 +28,10 @@ public final class LoaderActor {
 
   /** Creates an actor that starts loading immediately. */
   static Behavior<Void> create(LoadRequest request, Consumer<LoadEvent> shard) {
-    return Behaviors.setup(
-        _ -> {
-          shard.accept(load(request, shard));
-          return Behaviors.stopped();
-        });
+    return Behaviors.setup(_ -> {
+      shard.accept(load(request, shard));
+      return Behaviors.stopped();
+    });
   }
 
   private static LoadEvent load(LoadRequest request, Consumer<LoadEvent> shard) {

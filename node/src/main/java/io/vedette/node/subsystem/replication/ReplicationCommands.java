@@ -173,13 +173,12 @@ public final class ReplicationCommands {
                 session.socket(),
                 arguments,
                 copy.clock().monotonicMs());
-    line.ifPresent(
-        text -> {
-          if (text.startsWith("-")) {
-            throw new CommandError(text.substring(1));
-          }
-          x.reply().simple(text.substring(1));
-        });
+    line.ifPresent(text -> {
+      if (text.startsWith("-")) {
+        throw new CommandError(text.substring(1));
+      }
+      x.reply().simple(text.substring(1));
+    });
   }
 
   private void failover(Execution x) {

@@ -77,10 +77,9 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
             copy.keyspace(),
             snapshots,
             stream,
-            port.orElseGet(
-                () ->
-                    new ReplicationPortAdapter(
-                        copy, descriptor.directory(), dialer, () -> synced.run())),
+            port.orElseGet(() ->
+                new ReplicationPortAdapter(
+                    copy, descriptor.directory(), dialer, () -> synced.run())),
             copy.random());
     replication.addListener(this);
     copy.clients().onLeave(session -> replication.disconnected(session.id()));
@@ -155,11 +154,10 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
    * the copy starts.
    */
   public void connect(ScriptScheduler scriptScheduler, RdbSaver saves, AofSubsystem aof) {
-    snapshots.holdWhile(
-        () ->
-            scriptScheduler.isPaused()
-                || replication.isDataReleased()
-                || replication.replicaRole().released().hasDamagedFiles());
+    snapshots.holdWhile(() ->
+        scriptScheduler.isPaused()
+            || replication.isDataReleased()
+            || replication.replicaRole().released().hasDamagedFiles());
     // Abort a running save when the data is released, because it would keep the data in memory.
     replication.addListener(
         new ReplicationListener() {

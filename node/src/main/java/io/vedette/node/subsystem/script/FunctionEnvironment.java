@@ -83,13 +83,12 @@ final class FunctionEnvironment {
     LuaTable missing = new LuaTable();
     missing.set(
         "__index",
-        new JavaFunction(
-            arguments -> {
-              throw LuaError.here(
-                  "Script attempted to access nonexistent global variable '"
-                      + (arguments.length > 1 ? arguments[1] : "")
-                      + "'");
-            }));
+        new JavaFunction(arguments -> {
+          throw LuaError.here(
+              "Script attempted to access nonexistent global variable '"
+                  + (arguments.length > 1 ? arguments[1] : "")
+                  + "'");
+        }));
     redis.setMetatable(missing);
     redis.setReadOnly(true);
     return redis;

@@ -70,11 +70,10 @@ public final class ConfigCommands {
   private void get(Execution x) {
     Map<String, String> found = config.matching(arguments(x));
     x.reply().map(found.size());
-    found.forEach(
-        (name, value) -> {
-          x.reply().bulk(name);
-          x.reply().bulk(value.getBytes(StandardCharsets.ISO_8859_1));
-        });
+    found.forEach((name, value) -> {
+      x.reply().bulk(name);
+      x.reply().bulk(value.getBytes(StandardCharsets.ISO_8859_1));
+    });
   }
 
   private void set(Execution x) {

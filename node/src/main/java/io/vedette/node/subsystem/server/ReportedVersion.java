@@ -14,11 +14,10 @@ final class ReportedVersion {
 
   static final Directive<String> DIRECTIVE =
       Directive.text("redis-version", AUTO)
-          .unless(
-              given ->
-                  given.equalsIgnoreCase(AUTO) || RedisVersion.parse(given).isPresent()
-                      ? null
-                      : "argument must be 'auto' or a version such as 7.2.4");
+          .unless(given ->
+              given.equalsIgnoreCase(AUTO) || RedisVersion.parse(given).isPresent()
+                  ? null
+                  : "argument must be 'auto' or a version such as 7.2.4");
 
   private final ShardCopyContext copy;
 

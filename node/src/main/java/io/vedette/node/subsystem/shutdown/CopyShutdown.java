@@ -221,12 +221,11 @@ public final class CopyShutdown {
     log.accept("Saving the final RDB snapshot before exiting.");
     replication.replicas().abortTransfer();
     int ours = attempt;
-    saves.foreground(
-        failure -> {
-          if (ours == attempt && state == State.SAVING) {
-            saved(failure);
-          }
-        });
+    saves.foreground(failure -> {
+      if (ours == attempt && state == State.SAVING) {
+        saved(failure);
+      }
+    });
   }
 
   private void saved(Optional<String> failure) {

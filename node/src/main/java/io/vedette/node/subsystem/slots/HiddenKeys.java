@@ -260,15 +260,14 @@ final class HiddenKeys {
   List<SlotMoveProgress> progress() {
     boolean isClean = checkClean();
     return cleaned.stream()
-        .map(
-            move ->
-                new SlotMoveProgress(
-                    move,
-                    isClean ? Stage.CLEAN : Stage.DELETING,
-                    copy.keyspace().migration().keyCount(),
-                    0,
-                    -1,
-                    deletion == null ? "" : deletion.problemReason()))
+        .map(move ->
+            new SlotMoveProgress(
+                move,
+                isClean ? Stage.CLEAN : Stage.DELETING,
+                copy.keyspace().migration().keyCount(),
+                0,
+                -1,
+                deletion == null ? "" : deletion.problemReason()))
         .toList();
   }
 

@@ -173,14 +173,8 @@ final class ImportDurability {
   /** Present while the second checkpoint runs, which keeps sentinels from ending the move. */
   Optional<SlotMoveProgress> progressAfterHandover() {
     return Optional.ofNullable(afterHandover)
-        .map(
-            checkpoint ->
-                new SlotMoveProgress(
-                    received,
-                    SlotMoveProgress.Stage.FOLLOWING,
-                    0,
-                    0,
-                    -1,
-                    checkpoint.problemReason()));
+        .map(checkpoint ->
+            new SlotMoveProgress(
+                received, SlotMoveProgress.Stage.FOLLOWING, 0, 0, -1, checkpoint.problemReason()));
   }
 }

@@ -273,13 +273,12 @@ public final class RdbSaver implements SnapshotSaver {
     }
     saving
         .due(copy.changes.getAsLong(), nowMs)
-        .ifPresent(
-            point -> {
-              if (begin(true)) {
-                copy.log.accept(
-                    point.changes() + " changes in " + point.seconds() + " seconds. Saving...");
-              }
-            });
+        .ifPresent(point -> {
+          if (begin(true)) {
+            copy.log.accept(
+                point.changes() + " changes in " + point.seconds() + " seconds. Saving...");
+          }
+        });
   }
 
   boolean hasWaiting() {

@@ -8,11 +8,10 @@ public final class SnapshotDirectives {
   /** A name in {@code dir}, without a path. */
   public static final Directive<String> DBFILENAME =
       Directive.text("dbfilename", "dump.rdb")
-          .unless(
-              name ->
-                  name.isEmpty() || name.contains("/")
-                      ? "dbfilename can't be a path, just a filename"
-                      : null)
+          .unless(name ->
+              name.isEmpty() || name.contains("/")
+                  ? "dbfilename can't be a path, just a filename"
+                  : null)
           .guarded();
 
   /** Marks {@code save} as not configured, so that the process can apply its default. */

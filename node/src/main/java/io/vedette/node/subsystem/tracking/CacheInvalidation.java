@@ -205,16 +205,15 @@ public final class CacheInvalidation implements ChangeListener {
 
   private void broadcast() {
     broadcasting = false;
-    broadcasts.drain(
-        (hearer, changed) -> {
-          if (opens(hearer)) {
-            frame.array(changed.size());
-            for (HashedBytes key : changed) {
-              frame.bulk(key.bytes(), key.offset(), key.length());
-            }
-            send(hearer);
-          }
-        });
+    broadcasts.drain((hearer, changed) -> {
+      if (opens(hearer)) {
+        frame.array(changed.size());
+        for (HashedBytes key : changed) {
+          frame.bulk(key.bytes(), key.offset(), key.length());
+        }
+        send(hearer);
+      }
+    });
   }
 
   @Override

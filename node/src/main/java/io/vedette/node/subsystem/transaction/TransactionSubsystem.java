@@ -235,32 +235,29 @@ public final class TransactionSubsystem implements Subsystem {
       context.send(shard, new Refused(message.id(), new Failure.Rejected(busy)));
       return;
     }
-    context.post(
-        () -> {
-          if (!context.isMaster()) {
-            return;
-          }
-          switch (message) {
-            case Request _, Commit _, Abort _, Running _, Barrier _ ->
-                participant.on(shard, message);
-            case Forward request -> receiver.onRequest(shard, request);
-            case LeaseReleased _ -> receiver.onLeaseReleased(message.id());
-            case ForwardResult result -> forwarder.onResult(result);
-            case LeaseRevoked _ -> forwarder.onLeaseRevoked(shard, message.id());
-            default -> coordinator.on(shard, message);
-          }
-        });
+    context.post(() -> {
+      if (!context.isMaster()) {
+        return;
+      }
+      switch (message) {
+        case Request _, Commit _, Abort _, Running _, Barrier _ -> participant.on(shard, message);
+        case Forward request -> receiver.onRequest(shard, request);
+        case LeaseReleased _ -> receiver.onLeaseReleased(message.id());
+        case ForwardResult result -> forwarder.onResult(result);
+        case LeaseRevoked _ -> forwarder.onLeaseRevoked(shard, message.id());
+        default -> coordinator.on(shard, message);
+      }
+    });
   }
 
   private void onUnreachable(String shard) {
-    context.post(
-        () -> {
-          coordinator.broadcast(new Unreachable(shard));
-          participant.onUnreachable(shard);
-          delivery.onUnreachable(shard);
-          forwarder.onUnreachable(shard);
-          receiver.onUnreachable(shard);
-        });
+    context.post(() -> {
+      coordinator.broadcast(new Unreachable(shard));
+      participant.onUnreachable(shard);
+      delivery.onUnreachable(shard);
+      forwarder.onUnreachable(shard);
+      receiver.onUnreachable(shard);
+    });
   }
 
   /** Applies a topology after the copy has assumed its role in it. */

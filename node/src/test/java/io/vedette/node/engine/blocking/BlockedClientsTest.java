@@ -48,11 +48,10 @@ class BlockedClientsTest {
     waits("a", 0, "x");
     waits("b", 0, "x");
     set("x");
-    blocked.serve(
-        client -> {
-          attempts.add(client.session().name());
-          return delete("x");
-        });
+    blocked.serve(client -> {
+      attempts.add(client.session().name());
+      return delete("x");
+    });
     assertThat(attempts).containsExactly("a");
     assertThat(blocked.all()).extracting(client -> client.session().name()).containsExactly("b");
   }
@@ -93,13 +92,12 @@ class BlockedClientsTest {
     waits("a", 0, "x");
     waits("b", 0, "y");
     set("x");
-    blocked.serve(
-        client -> {
-          attempts.add(client.session().name());
-          delete("x");
-          set("y");
-          return true;
-        });
+    blocked.serve(client -> {
+      attempts.add(client.session().name());
+      delete("x");
+      set("y");
+      return true;
+    });
     assertThat(attempts).containsExactly("a", "b");
   }
 
@@ -141,11 +139,10 @@ class BlockedClientsTest {
   }
 
   private void serve() {
-    blocked.serve(
-        client -> {
-          attempts.add(client.session().name());
-          return !unsatisfied.contains(client.session().name());
-        });
+    blocked.serve(client -> {
+      attempts.add(client.session().name());
+      return !unsatisfied.contains(client.session().name());
+    });
   }
 
   private Session waits(String name, int database, String... keys) {

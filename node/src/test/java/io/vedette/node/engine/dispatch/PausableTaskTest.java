@@ -13,12 +13,11 @@ class PausableTaskTest {
   void aTaskPausesAndResumes() {
     List<String> steps = new ArrayList<>();
     PausableTask task =
-        PausableTask.run(
-            () -> {
-              steps.add("before");
-              PausableTask.pause();
-              steps.add("after");
-            });
+        PausableTask.run(() -> {
+          steps.add("before");
+          PausableTask.pause();
+          steps.add("after");
+        });
     assertThat(steps).containsExactly("before");
     assertThat(task.resume()).isTrue();
     assertThat(steps).containsExactly("before", "after");
@@ -28,11 +27,10 @@ class PausableTaskTest {
   void aFailureAfterAPauseReachesTheCaller() {
     RuntimeException failure = new IllegalStateException("planted");
     PausableTask task =
-        PausableTask.run(
-            () -> {
-              PausableTask.pause();
-              throw failure;
-            });
+        PausableTask.run(() -> {
+          PausableTask.pause();
+          throw failure;
+        });
     assertThatThrownBy(task::resume).isSameAs(failure);
   }
 }

@@ -230,9 +230,8 @@ class MigrationEffectsTest {
   private static String in(boolean leaving) {
     return IntStream.range(0, 100)
         .mapToObj(i -> "x" + i)
-        .filter(
-            key ->
-                LEAVING.contains(KeyPlacement.DEFAULT.slotOf(key.getBytes(ISO_8859_1))) == leaving)
+        .filter(key ->
+            LEAVING.contains(KeyPlacement.DEFAULT.slotOf(key.getBytes(ISO_8859_1))) == leaving)
         .findFirst()
         .orElseThrow();
   }
@@ -265,11 +264,10 @@ class MigrationEffectsTest {
   private static Map<String, String> contents(Keyspace keyspace) {
     Map<String, String> all = new TreeMap<>();
     for (Database database : keyspace.nonEmpty()) {
-      database.forEach(
-          entry ->
-              all.put(
-                  database.index() + " " + new String(Entry.copyKey(entry), ISO_8859_1),
-                  Entry.type(entry) + " " + Entry.expiresAtMs(entry)));
+      database.forEach(entry ->
+          all.put(
+              database.index() + " " + new String(Entry.copyKey(entry), ISO_8859_1),
+              Entry.type(entry) + " " + Entry.expiresAtMs(entry)));
     }
     all.put("digest", java.util.HexFormat.of().formatHex(keyspace.digest(Types::value)));
     return new HashMap<>(all);

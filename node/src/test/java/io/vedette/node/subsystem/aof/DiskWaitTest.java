@@ -25,13 +25,12 @@ class DiskWaitTest {
     CountDownLatch over = new CountDownLatch(1);
     Thread disk =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  awaitQuietly(begun);
-                  wait.answered();
-                  wait.answered();
-                  awaitQuietly(over);
-                });
+            .start(() -> {
+              awaitQuietly(begun);
+              wait.answered();
+              wait.answered();
+              awaitQuietly(over);
+            });
     wait.begin();
     assertThat(wait.await(1)).as("too late for the first").isFalse();
     wait.begin();

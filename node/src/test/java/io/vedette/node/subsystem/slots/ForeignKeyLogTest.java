@@ -24,11 +24,10 @@ class ForeignKeyLogTest {
   }
 
   private String logOfTicks() {
-    return logOf(
-        () -> {
-          rig.hidden.tick();
-          rig.hidden.tick();
-        });
+    return logOf(() -> {
+      rig.hidden.tick();
+      rig.hidden.tick();
+    });
   }
 
   private static String logOf(Runnable action) {
@@ -59,11 +58,10 @@ class ForeignKeyLogTest {
     rig.passMs(1_000);
 
     String log =
-        logOf(
-            () -> {
-              assertThat(client.send("SET " + in(2) + " 1")).startsWith("-MOVED");
-              assertThat(client.send("GET " + in(2))).startsWith("-MOVED");
-            });
+        logOf(() -> {
+          assertThat(client.send("SET " + in(2) + " 1")).startsWith("-MOVED");
+          assertThat(client.send("GET " + in(2))).startsWith("-MOVED");
+        });
 
     assertThat(log).containsOnlyOnce("master name 'db'");
     assertThat(client.send("DEL " + in(0) + " " + in(1) + " " + out(0))).isEqualTo(":3");

@@ -70,11 +70,10 @@ final class MigratingKeysRig {
   private static String key(int number, boolean moves) {
     return IntStream.range(0, 100_000)
         .mapToObj(i -> "k" + i)
-        .filter(
-            key -> {
-              int slot = KeyPlacement.DEFAULT.slotOf(key.getBytes(StandardCharsets.US_ASCII));
-              return moves ? MOVING.contains(slot) : SlotSet.even(0, 4).contains(slot);
-            })
+        .filter(key -> {
+          int slot = KeyPlacement.DEFAULT.slotOf(key.getBytes(StandardCharsets.US_ASCII));
+          return moves ? MOVING.contains(slot) : SlotSet.even(0, 4).contains(slot);
+        })
         .skip(number)
         .findFirst()
         .orElseThrow();

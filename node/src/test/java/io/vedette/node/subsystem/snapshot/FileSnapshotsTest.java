@@ -341,22 +341,21 @@ class FileSnapshotsTest {
     }
 
     private void enqueue(Step step) {
-      disk.queue.add(
-          () -> {
-            if (failed) {
-              return;
-            }
-            try {
-              if (disk.full) {
-                throw new IOException("No space left on device");
-              }
-              step.run();
-            } catch (IOException e) {
-              failed = true;
-              discard();
-              snapshots.onEvent(new SnapshotFileEvent.Failed(number, e.getMessage()));
-            }
-          });
+      disk.queue.add(() -> {
+        if (failed) {
+          return;
+        }
+        try {
+          if (disk.full) {
+            throw new IOException("No space left on device");
+          }
+          step.run();
+        } catch (IOException e) {
+          failed = true;
+          discard();
+          snapshots.onEvent(new SnapshotFileEvent.Failed(number, e.getMessage()));
+        }
+      });
     }
 
     private void discard() {
@@ -372,11 +371,10 @@ class FileSnapshotsTest {
       if (disk.noMemory) {
         throw new OutOfMemoryError("full");
       }
-      enqueue(
-          () -> {
-            writer.write(draft);
-            snapshots.onEvent(new SnapshotFileEvent.Written(number, draft));
-          });
+      enqueue(() -> {
+        writer.write(draft);
+        snapshots.onEvent(new SnapshotFileEvent.Written(number, draft));
+      });
     }
 
     @Override

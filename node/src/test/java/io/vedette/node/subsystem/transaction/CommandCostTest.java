@@ -251,9 +251,8 @@ class CommandCostTest {
             CommandTable.standard().commands().stream()
                 .flatMap(spec -> Stream.concat(Stream.of(spec), spec.subcommands().stream())))
         .filteredOn(spec -> !spec.keySpecs().isEmpty() && commands.handler(spec) != null)
-        .filteredOn(
-            spec ->
-                spec.isListed() && !spec.has(CommandFlag.NOSCRIPT) && !spec.has(CommandFlag.ABSENT))
+        .filteredOn(spec ->
+            spec.isListed() && !spec.has(CommandFlag.NOSCRIPT) && !spec.has(CommandFlag.ABSENT))
         .extracting(CommandSpec::name)
         .filteredOn(name -> !sampled.contains(name))
         .isEmpty();

@@ -98,11 +98,10 @@ class ConnectionOrderSimTest {
             });
       }
       client.send(pipeline.toArray(String[]::new));
-      sim.runUntil(
-          () -> {
-            receive(sim, subscriber, received);
-            return !client.session.input.isPaused() && !client.session.hasUnanswered();
-          });
+      sim.runUntil(() -> {
+        receive(sim, subscriber, received);
+        return !client.session.input.isPaused() && !client.session.hasUnanswered();
+      });
     }
     sim.awaitRest();
     receive(sim, subscriber, received);

@@ -100,11 +100,8 @@ class CrossShardSimTest {
       String line =
           PLACEHOLDER
               .matcher(COMMANDS.get(random.nextInt(COMMANDS.size())))
-              .replaceAll(
-                  found ->
-                      found.group().equals("K")
-                          ? "k" + random.nextInt(7)
-                          : "v" + random.nextInt(3));
+              .replaceAll(found ->
+                  found.group().equals("K") ? "k" + random.nextInt(7) : "v" + random.nextInt(3));
       String[] lines = line.split("\\|");
       StringBuilder expected = new StringBuilder();
       for (String command : lines) {
@@ -145,12 +142,11 @@ class CrossShardSimTest {
       sim.call(sim.proxies.getFirst().client(), "SET " + keys[i] + " " + EACH);
     }
     List<ProxyHarness.FakeClient> clients = new ArrayList<>();
-    sim.proxies.forEach(
-        proxy -> {
-          for (int i = 0; i < 4; i++) {
-            clients.add(proxy.client());
-          }
-        });
+    sim.proxies.forEach(proxy -> {
+      for (int i = 0; i < 4; i++) {
+        clients.add(proxy.client());
+      }
+    });
     int seen = 0;
     for (int i = 0; i < 60_000; i++) {
       ProxyHarness.FakeClient client = clients.get(random.nextInt(clients.size()));

@@ -139,10 +139,9 @@ class RemoteCallsTest {
             + " return {a,keys[1],KEYS[2],call('exists','b')}";
     client.send(eval(script));
     byte[] key = RespArrayBuilder.bytes("{b}new");
-    rig.runUntil(
-        () ->
-            !client.session.hasUnanswered()
-                || coordinator.keyspace.locks().isLocked(key, 0, key.length, true));
+    rig.runUntil(() ->
+        !client.session.hasUnanswered()
+            || coordinator.keyspace.locks().isLocked(key, 0, key.length, true));
     assertThat(client.replies()).isEmpty();
 
     assertThat(rig.call(other, "EVAL return(KEYS[1]) 2 {b}x {b}y")).isEqualTo("$4|{b}x");

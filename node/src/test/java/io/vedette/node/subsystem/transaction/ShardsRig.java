@@ -283,13 +283,11 @@ public final class ShardsRig {
 
   /** Runs until no shard has a lock or a commit record. */
   public void awaitRest() {
-    runUntil(
-        () ->
-            shards.stream()
-                .allMatch(
-                    shard ->
-                        shard.keyspace.locks().isEmpty()
-                            && shard.keyspace.commitRecords().all().isEmpty()));
+    runUntil(() ->
+        shards.stream()
+            .allMatch(shard ->
+                shard.keyspace.locks().isEmpty()
+                    && shard.keyspace.commitRecords().all().isEmpty()));
   }
 
   /** Delivers all pending messages. */

@@ -42,9 +42,8 @@ public final class WatchedKeys implements WatchListener {
   public boolean isBroken() {
     return changed
         || keys.stream()
-            .anyMatch(
-                watched ->
-                    watched.database().watchedKeys().hasExpiredSinceWatch(this, watched.key()));
+            .anyMatch(watched ->
+                watched.database().watchedKeys().hasExpiredSinceWatch(this, watched.key()));
   }
 
   /** Reports the keys as read, because a failed EXEC shows that one of them has changed. */

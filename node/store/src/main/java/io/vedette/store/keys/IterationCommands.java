@@ -30,15 +30,12 @@ public final class IterationCommands {
     WorkingMemory memory = new WorkingMemory(x);
     Predicate<Object> wanted = matching(x, 1);
     List<byte[]> found = new ArrayList<>();
-    db.forEach(
-        entry -> {
-          if (wanted.test(entry)
-              && !db.isExpired(entry)
-              && !x.keyspace().migration().hides(entry)) {
-            memory.addElement(Entry.keyLength(entry));
-            found.add(Entry.copyKey(entry));
-          }
-        });
+    db.forEach(entry -> {
+      if (wanted.test(entry) && !db.isExpired(entry) && !x.keyspace().migration().hides(entry)) {
+        memory.addElement(Entry.keyLength(entry));
+        found.add(Entry.copyKey(entry));
+      }
+    });
     replyKeys(x, found);
   }
 

@@ -41,12 +41,11 @@ public final class DroppedData {
 
   /** Reports the number of cases that were not named, and starts to name cases again. */
   public void flush() {
-    counts.forEach(
-        (kind, count) -> {
-          if (count > MAX_NAMED_PER_KIND) {
-            warnings.accept("Dropped " + kind + ": " + (count - MAX_NAMED_PER_KIND) + " more");
-          }
-        });
+    counts.forEach((kind, count) -> {
+      if (count > MAX_NAMED_PER_KIND) {
+        warnings.accept("Dropped " + kind + ": " + (count - MAX_NAMED_PER_KIND) + " more");
+      }
+    });
     counts.clear();
   }
 

@@ -37,14 +37,13 @@ public enum LoadMergePolicy {
     }
     for (Database from : loaded.nonEmpty()) {
       Database database = to.database(from.index());
-      from.forEach(
-          entry ->
-              database.putMoved(
-                  entry,
-                  Entry.keyBytes(entry),
-                  Entry.keyOffset(entry),
-                  Entry.keyLength(entry),
-                  Entry.expiresAtMs(entry)));
+      from.forEach(entry ->
+          database.putMoved(
+              entry,
+              Entry.keyBytes(entry),
+              Entry.keyOffset(entry),
+              Entry.keyLength(entry),
+              Entry.expiresAtMs(entry)));
     }
     return true;
   }
@@ -56,12 +55,10 @@ public enum LoadMergePolicy {
     boolean[] found = new boolean[1];
     for (Database from : other.nonEmpty()) {
       Database database = one.database(from.index());
-      from.forEach(
-          entry ->
-              found[0] |=
-                  database.peek(
-                          Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry))
-                      != null);
+      from.forEach(entry ->
+          found[0] |=
+              database.peek(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry))
+                  != null);
     }
     return found[0];
   }

@@ -55,11 +55,7 @@ public record LibraryHeader(String engine, String name, byte[] code) {
   public static boolean isName(String name) {
     return !name.isEmpty()
         && name.chars()
-            .allMatch(
-                c ->
-                    c >= 'a' && c <= 'z'
-                        || c >= 'A' && c <= 'Z'
-                        || c >= '0' && c <= '9'
-                        || c == '_');
+            .allMatch(c ->
+                c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '_');
   }
 }

@@ -54,11 +54,10 @@ public final class ScriptProof {
       return _ -> ScriptAccess.ANY;
     }
     return DeclaredKeysProof.ofLibrary(LibraryHeader.of(source).code())
-        .andThen(
-            sites ->
-                sites.stream()
-                    .map(ScriptProof::accessOfFixed)
-                    .reduce(ScriptAccess.DECLARED_KEYS, ScriptAccess::union));
+        .andThen(sites ->
+            sites.stream()
+                .map(ScriptProof::accessOfFixed)
+                .reduce(ScriptAccess.DECLARED_KEYS, ScriptAccess::union));
   }
 
   private static ScriptProof of(List<CommandSite> sites) {

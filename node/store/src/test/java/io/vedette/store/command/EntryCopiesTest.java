@@ -19,12 +19,11 @@ class EntryCopiesTest {
 
   private final List<Object> found = new ArrayList<>();
   private final CommandRunner redis =
-      new CommandRunner(
-          table -> {
-            Types.register(table);
-            KeyCommands.register(table);
-            table.register("watch", this::findSources);
-          });
+      new CommandRunner(table -> {
+        Types.register(table);
+        KeyCommands.register(table);
+        table.register("watch", this::findSources);
+      });
 
   private void findSources(Execution x) {
     found.addAll(SourceKeys.find(x, 1, x.argumentCount(), entry -> entry));

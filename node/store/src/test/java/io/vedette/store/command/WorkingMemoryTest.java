@@ -28,11 +28,10 @@ class WorkingMemoryTest {
   @BeforeAll
   static void fillHeap() {
     redis =
-        new CommandRunner(
-            table -> {
-              Types.register(table);
-              KeyCommands.register(table);
-            });
+        new CommandRunner(table -> {
+          Types.register(table);
+          KeyCommands.register(table);
+        });
     for (int i = 0; i < HEAP_BYTES / 30 / MEMBER_BYTES; i++) {
       String member = i + "m".repeat(MEMBER_BYTES);
       redis.runArguments("SADD", "set", member);

@@ -12,11 +12,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ExpireCommandsTest {
   private final CommandRunner redis =
-      new CommandRunner(
-          commands -> {
-            StringCommands.register(commands);
-            KeyCommands.register(commands);
-          });
+      new CommandRunner(commands -> {
+        StringCommands.register(commands);
+        KeyCommands.register(commands);
+      });
 
   @ParameterizedTest
   @CsvSource({"EXPIRE, 10", "PEXPIRE, 10000", "EXPIREAT, 1800000010", "PEXPIREAT, 1800000010000"})

@@ -11,11 +11,10 @@ import org.junit.jupiter.api.Test;
 /** Expected replies were compared with redis-server 7.0.15. */
 class KeyCommandsTest {
   private final CommandRunner redis =
-      new CommandRunner(
-          commands -> {
-            StringCommands.register(commands);
-            KeyCommands.register(commands);
-          });
+      new CommandRunner(commands -> {
+        StringCommands.register(commands);
+        KeyCommands.register(commands);
+      });
 
   @Test
   void existsTypeAndDelReplyAsRedisDoes() {

@@ -71,11 +71,10 @@ class KeyspaceModelTest {
   private void check() {
     Map<String, Held> found = new HashMap<>();
     long[] bytes = {0};
-    database.forEach(
-        entry -> {
-          bytes[0] += Entry.memoryBytes(entry);
-          found.put(Keys.key(entry), new Held(Keys.text(entry), Entry.expiresAtMs(entry)));
-        });
+    database.forEach(entry -> {
+      bytes[0] += Entry.memoryBytes(entry);
+      found.put(Keys.key(entry), new Held(Keys.text(entry), Entry.expiresAtMs(entry)));
+    });
     assertThat(found).isEqualTo(model);
     assertThat(database.size()).isEqualTo(model.size());
     assertThat(database.expiring())

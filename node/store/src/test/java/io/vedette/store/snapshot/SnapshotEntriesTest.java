@@ -23,11 +23,10 @@ class SnapshotEntriesTest {
   private final long seed = Seeds.one();
   private final Random random = new Random(seed);
   private final CommandRunner redis =
-      new CommandRunner(
-          commands -> {
-            Types.register(commands);
-            KeyCommands.register(commands);
-          });
+      new CommandRunner(commands -> {
+        Types.register(commands);
+        KeyCommands.register(commands);
+      });
   private final Keyspace keyspace = redis.keyspace();
   private final KeyspaceSnapshots snapshots = new KeyspaceSnapshots(keyspace, () -> true, () -> 0);
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -39,11 +39,10 @@ class LargeElementsTest {
           .toList();
 
   private static CommandRunner runner() {
-    return new CommandRunner(
-        commands -> {
-          Types.register(commands);
-          KeyCommands.register(commands);
-        });
+    return new CommandRunner(commands -> {
+      Types.register(commands);
+      KeyCommands.register(commands);
+    });
   }
 
   @Test

@@ -16,11 +16,10 @@ class MoveEffectsTest {
   private final CommandRunner replica = server();
 
   private static CommandRunner server() {
-    return new CommandRunner(
-        commands -> {
-          Types.register(commands);
-          KeyCommands.register(commands);
-        });
+    return new CommandRunner(commands -> {
+      Types.register(commands);
+      KeyCommands.register(commands);
+    });
   }
 
   static Stream<String> moves() {

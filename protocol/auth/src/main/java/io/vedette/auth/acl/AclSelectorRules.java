@@ -253,10 +253,9 @@ final class AclSelectorRules {
 
   /** Records a rule, replacing earlier rules for the same commands. */
   private void remember(String name, boolean allowed) {
-    commandRules.removeIf(
-        rule ->
-            rule.startsWith(name, 1)
-                && (rule.length() == name.length() + 1 || rule.charAt(name.length() + 1) == '|'));
+    commandRules.removeIf(rule ->
+        rule.startsWith(name, 1)
+            && (rule.length() == name.length() + 1 || rule.charAt(name.length() + 1) == '|'));
     commandRules.add((allowed ? "+" : "-") + name);
   }
 }

@@ -65,20 +65,18 @@ public record User(
   /** Whether the command may read any undeclared key, as SORT's BY and GET require. */
   public boolean readsAllKeys(CommandSpec spec, CommandBatch batch, int command, int database) {
     return selectors.stream()
-        .anyMatch(
-            each ->
-                each.allowsAllKeys(KeyAccess.READ)
-                    && each.denial(spec, batch, command, database) == null);
+        .anyMatch(each ->
+            each.allowsAllKeys(KeyAccess.READ)
+                && each.denial(spec, batch, command, database) == null);
   }
 
   /** Whether the command may read all keys of all databases, as a snapshot does. */
   public boolean readsAllData(CommandSpec spec, CommandBatch batch, int command) {
     return selectors.stream()
-        .anyMatch(
-            each ->
-                each.allowsAllKeys(KeyAccess.READ)
-                    && each.databaseRule().isEmpty()
-                    && each.denial(spec, batch, command, 0) == null);
+        .anyMatch(each ->
+            each.allowsAllKeys(KeyAccess.READ)
+                && each.databaseRule().isEmpty()
+                && each.denial(spec, batch, command, 0) == null);
   }
 
   /** Whether the user may stay subscribed to a channel or pattern. */

@@ -174,14 +174,13 @@ public final class Users {
         delete(name);
       }
     }
-    loaded.forEach(
-        (name, user) -> {
-          Account account = byName.get(name);
-          if (account == null) {
-            byName.put(name, new Account(user));
-          } else {
-            account.update(user);
-          }
-        });
+    loaded.forEach((name, user) -> {
+      Account account = byName.get(name);
+      if (account == null) {
+        byName.put(name, new Account(user));
+      } else {
+        account.update(user);
+      }
+    });
   }
 }

@@ -249,11 +249,10 @@ public final class AclReplies {
     bulk(reply, selector.channelRules());
     selector
         .databaseRule()
-        .ifPresent(
-            rule -> {
-              reply.bulk("databases");
-              reply.bulk(rule.equals("resetdbs") ? "" : rule);
-            });
+        .ifPresent(rule -> {
+          reply.bulk("databases");
+          reply.bulk(rule.equals("resetdbs") ? "" : rule);
+        });
   }
 
   /** The field {@code databases} is left out unless it is used, because older clients reject it. */

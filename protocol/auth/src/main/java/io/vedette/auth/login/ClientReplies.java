@@ -98,13 +98,12 @@ public final class ClientReplies {
         x.is(2, DEFAULT_POLICY)
             ? null
             : ConfirmPolicy.of(x.text(2))
-                .orElseThrow(
-                    () ->
-                        new ErrorReply(
-                            "ERR CLIENT CONFIRM argument must be one of the following: "
-                                + DEFAULT_POLICY
-                                + ", "
-                                + ConfirmPolicy.words())));
+                .orElseThrow(() ->
+                    new ErrorReply(
+                        "ERR CLIENT CONFIRM argument must be one of the following: "
+                            + DEFAULT_POLICY
+                            + ", "
+                            + ConfirmPolicy.words())));
     x.reply().ok();
   }
 

@@ -69,16 +69,10 @@ public record Heartbeat(Endpoint from, List<Entry> entries) implements ToMember 
   static Heartbeat read(Endpoint from, WireReader in) {
     return new Heartbeat(
         from,
-        in.readList(
-            i ->
-                new Entry(
-                    new HealthCheck(
-                        from,
-                        i.readString(),
-                        i.readLong(),
-                        i.readLong(),
-                        i.readLong(),
-                        i.readInt()),
-                    i.readFixedLong())));
+        in.readList(i ->
+            new Entry(
+                new HealthCheck(
+                    from, i.readString(), i.readLong(), i.readLong(), i.readLong(), i.readInt()),
+                i.readFixedLong())));
   }
 }

@@ -199,11 +199,10 @@ final class MemberMessages {
     out.writeBoolean(m.mayMoveSlots());
     out.writeBoolean(m.source().isPresent());
     m.source()
-        .ifPresent(
-            source -> {
-              out.writeString(source.node());
-              out.writeFixedLong(source.incarnation());
-            });
+        .ifPresent(source -> {
+          out.writeString(source.node());
+          out.writeFixedLong(source.incarnation());
+        });
     out.writeBoolean(m.mayMasterServe());
   }
 

@@ -123,12 +123,11 @@ public final class LwwMap {
 
   private Map<String, String> textsOf(Predicate<Entry> isWanted) {
     Map<String, String> texts = new HashMap<>();
-    entries.forEach(
-        (name, entry) -> {
-          if (isWanted.test(entry)) {
-            texts.put(name, entry.text);
-          }
-        });
+    entries.forEach((name, entry) -> {
+      if (isWanted.test(entry)) {
+        texts.put(name, entry.text);
+      }
+    });
     return texts;
   }
 

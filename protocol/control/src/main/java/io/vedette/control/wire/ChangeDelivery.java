@@ -65,12 +65,11 @@ final class ChangeDelivery {
   /** See {@link SettingsReplication#deliver}. Thread-safe. */
   CompletableFuture<Void> deliver(Collection<Endpoint> peers) {
     CompletableFuture<Void> delivered = new CompletableFuture<>();
-    thread.execute(
-        () -> {
-          waiting.add(delivered);
-          directPeers.addAll(peers);
-          startRound();
-        });
+    thread.execute(() -> {
+      waiting.add(delivered);
+      directPeers.addAll(peers);
+      startRound();
+    });
     return withTimeout(delivered);
   }
 

@@ -76,18 +76,17 @@ final class ControlDialer {
   private void connect(Optional<MemberTls> tls) {
     ChannelFuture attempt = connector.handler(new ChannelInboundHandlerAdapter()).connect();
     channel = attempt.channel();
-    attempt.addListener(
-        _ -> {
-          if (attempt.channel() != channel) {
-            attempt.channel().close();
-          } else if (attempt.isSuccess()) {
-            listener.onConnected();
-            new Attempt().start(tls);
-          } else {
-            Throwable cause = attempt.cause();
-            fail(cause instanceof IOException known ? known : new IOException(cause));
-          }
-        });
+    attempt.addListener(_ -> {
+      if (attempt.channel() != channel) {
+        attempt.channel().close();
+      } else if (attempt.isSuccess()) {
+        listener.onConnected();
+        new Attempt().start(tls);
+      } else {
+        Throwable cause = attempt.cause();
+        fail(cause instanceof IOException known ? known : new IOException(cause));
+      }
+    });
   }
 
   /** Closes the connection without notifying the listener. */

@@ -208,12 +208,11 @@ public final class ControlTransport implements AutoCloseable {
   public void setDatabaseId(long id) {
     if (awaitsDatabaseId || id != self.database().id()) {
       self.database().setId(id);
-      loop.execute(
-          () -> {
-            peers.announceDatabase();
-            awaitsDatabaseId = false;
-            retryReplication();
-          });
+      loop.execute(() -> {
+        peers.announceDatabase();
+        awaitsDatabaseId = false;
+        retryReplication();
+      });
     }
   }
 
@@ -350,12 +349,11 @@ public final class ControlTransport implements AutoCloseable {
 
   /** Sends to the actor of that role at a control address; never blocks, never fails. */
   public void send(Role to, Endpoint peer, ControlMessage message) {
-    loop.execute(
-        () -> {
-          if (takeover.isInPlace()) {
-            peers.to(peer).send(to, message);
-          }
-        });
+    loop.execute(() -> {
+      if (takeover.isInPlace()) {
+        peers.to(peer).send(to, message);
+      }
+    });
   }
 
   /** Peers that have not answered for {@value PeerState#SILENT_MS} ms or more, and for how long. */

@@ -86,16 +86,15 @@ final class PeerConnections {
   private void publishPeerStates() {
     Map<Endpoint, Long> silent = new HashMap<>();
     Set<Endpoint> open = new HashSet<>();
-    peers.forEach(
-        (address, peer) -> {
-          long silentMs = peer.silentMs();
-          if (silentMs >= PeerState.SILENT_MS) {
-            silent.put(address, silentMs);
-          }
-          if (peer.isOpen()) {
-            open.add(address);
-          }
-        });
+    peers.forEach((address, peer) -> {
+      long silentMs = peer.silentMs();
+      if (silentMs >= PeerState.SILENT_MS) {
+        silent.put(address, silentMs);
+      }
+      if (peer.isOpen()) {
+        open.add(address);
+      }
+    });
     silentPeers = Map.copyOf(silent);
     openPeers = Set.copyOf(open);
   }

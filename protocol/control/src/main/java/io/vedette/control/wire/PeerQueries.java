@@ -104,20 +104,19 @@ public final class PeerQueries {
    */
   public CompletableFuture<String> ask(Endpoint peer, String subject, String text) {
     CompletableFuture<String> answer = new CompletableFuture<>();
-    thread.execute(
-        () -> {
-          if (open.size() == MAX_OPEN) {
-            answer.completeExceptionally(
-                new IllegalStateException("too many pending control requests"));
-            return;
-          }
-          long id = ++lastId;
-          open.put(id, answer);
-          answer
-              .orTimeout(WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-              .whenCompleteAsync((_, _) -> open.remove(id), thread);
-          sender.accept(peer, ControlFrames.queryFrame(id, subject, text));
-        });
+    thread.execute(() -> {
+      if (open.size() == MAX_OPEN) {
+        answer.completeExceptionally(
+            new IllegalStateException("too many pending control requests"));
+        return;
+      }
+      long id = ++lastId;
+      open.put(id, answer);
+      answer
+          .orTimeout(WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+          .whenCompleteAsync((_, _) -> open.remove(id), thread);
+      sender.accept(peer, ControlFrames.queryFrame(id, subject, text));
+    });
     return answer;
   }
 

@@ -48,27 +48,25 @@ final class RelayedConnections {
     open.add(caller);
     caller
         .closeFuture()
-        .addListener(
-            _ -> {
-              open.remove(caller);
-              onClosed.run();
-            });
+        .addListener(_ -> {
+          open.remove(caller);
+          onClosed.run();
+        });
     caller.config().setAutoRead(false);
     transport
         .connector(loop)
         .handler(new RemotingRelay(caller))
         .connect(remoting)
-        .addListener(
-            (ChannelFuture attempt) -> {
-              if (attempt.isSuccess() && caller.isActive()) {
-                decoder.pipeline().addLast(new RemotingRelay(attempt.channel()));
-                decoder.pipeline().remove(decoder.handler());
-                caller.config().setAutoRead(true);
-              } else {
-                attempt.channel().close();
-                caller.close();
-              }
-            });
+        .addListener((ChannelFuture attempt) -> {
+          if (attempt.isSuccess() && caller.isActive()) {
+            decoder.pipeline().addLast(new RemotingRelay(attempt.channel()));
+            decoder.pipeline().remove(decoder.handler());
+            caller.config().setAutoRead(true);
+          } else {
+            attempt.channel().close();
+            caller.close();
+          }
+        });
   }
 
   /**

@@ -28,12 +28,11 @@ public final class SentinelClient {
           int which = (first + i) % sentinels.size();
           return queries
               .ask(sentinels.get(which), subject, text)
-              .whenComplete(
-                  (_, failure) -> {
-                    if (failure == null) {
-                      preferred = which;
-                    }
-                  });
+              .whenComplete((_, failure) -> {
+                if (failure == null) {
+                  preferred = which;
+                }
+              });
         };
     CompletableFuture<String> answer = asking.apply(0);
     for (int i = 1; i < sentinels.size(); i++) {

@@ -100,21 +100,20 @@ public final class SettingsReplication {
    */
   public void join(Supplier<List<Endpoint>> otherSentinels, LwwStore localStore) {
     List<String> stored = localStore.load();
-    thread.execute(
-        () -> {
-          sentinels = otherSentinels;
-          store = localStore;
-          // A peer may have sent entries since the control port was opened.
-          boolean hasUnsavedEntries = !entries.lines().isEmpty();
-          if (entries.mergeLines(stored)) {
-            inSync.clear();
-            notifyListeners();
-          }
-          if (hasUnsavedEntries) {
-            store.save(entries.lines());
-          }
-          sendToOutOfSyncPeers(peers());
-        });
+    thread.execute(() -> {
+      sentinels = otherSentinels;
+      store = localStore;
+      // A peer may have sent entries since the control port was opened.
+      boolean hasUnsavedEntries = !entries.lines().isEmpty();
+      if (entries.mergeLines(stored)) {
+        inSync.clear();
+        notifyListeners();
+      }
+      if (hasUnsavedEntries) {
+        store.save(entries.lines());
+      }
+      sendToOutOfSyncPeers(peers());
+    });
   }
 
   /** Records a local change and sends it to the peers. Thread-safe. */
@@ -165,20 +164,19 @@ public final class SettingsReplication {
 
   private void submit(String name, BooleanSupplier change) {
     submittedUpdates.incrementAndGet();
-    thread.execute(
-        () -> {
-          appliedUpdates++;
-          if (!hasCompared) {
-            earlyChanges.put(name, change);
-          }
-          if (change.getAsBoolean()) {
-            onChange();
-            sendToOutOfSyncPeers(peers());
-          } else {
-            // Listeners may have skipped a notification because this update was pending.
-            notifyListeners();
-          }
-        });
+    thread.execute(() -> {
+      appliedUpdates++;
+      if (!hasCompared) {
+        earlyChanges.put(name, change);
+      }
+      if (change.getAsBoolean()) {
+        onChange();
+        sendToOutOfSyncPeers(peers());
+      } else {
+        // Listeners may have skipped a notification because this update was pending.
+        notifyListeners();
+      }
+    });
   }
 
   /**
@@ -186,11 +184,10 @@ public final class SettingsReplication {
    * each change. Thread-safe.
    */
   public void subscribe(Consumer<Map<String, String>> listener) {
-    thread.execute(
-        () -> {
-          listeners.add(listener);
-          listener.accept(texts);
-        });
+    thread.execute(() -> {
+      listeners.add(listener);
+      listener.accept(texts);
+    });
   }
 
   /**
@@ -199,17 +196,15 @@ public final class SettingsReplication {
    * change; a newer notification follows. Thread-safe.
    */
   public void subscribe(Executor executor, Consumer<Map<String, String>> listener) {
-    subscribe(
-        values -> {
-          listenerThreads.add(executor);
-          long includedUpdates = appliedUpdates;
-          executor.execute(
-              () -> {
-                if (includedUpdates == submittedUpdates.get()) {
-                  listener.accept(values);
-                }
-              });
-        });
+    subscribe(values -> {
+      listenerThreads.add(executor);
+      long includedUpdates = appliedUpdates;
+      executor.execute(() -> {
+        if (includedUpdates == submittedUpdates.get()) {
+          listener.accept(values);
+        }
+      });
+    });
   }
 
   /** See {@link LwwMap#removalCounts}. Thread-safe. */

@@ -92,13 +92,12 @@ final class TakeoverServer {
 
   private void reopen() {
     port.bind(host, number)
-        .addListener(
-            (ChannelFuture bound) -> {
-              if (bound.isSuccess()) {
-                hasYielded = false;
-              } else {
-                loop.schedule(this::reopen, RETRY_MS, TimeUnit.MILLISECONDS);
-              }
-            });
+        .addListener((ChannelFuture bound) -> {
+          if (bound.isSuccess()) {
+            hasYielded = false;
+          } else {
+            loop.schedule(this::reopen, RETRY_MS, TimeUnit.MILLISECONDS);
+          }
+        });
   }
 }

@@ -67,12 +67,11 @@ class HeartbeatResponderTest {
     long revision = responder.publish(report(1, 0));
     assertThat(responder.onCheck(check(2), HeartbeatResponder.BUSY_MS - 1)).isEmpty();
     assertThat(responder.onCheck(check(3), HeartbeatResponder.BUSY_MS))
-        .hasValueSatisfying(
-            busy -> {
-              assertThat(busy.seq()).isEqualTo(3);
-              assertThat(busy.condition().activity()).isEqualTo(CopyActivity.BUSY);
-              assertThat(busy.revision()).isGreaterThan(revision);
-            });
+        .hasValueSatisfying(busy -> {
+          assertThat(busy.seq()).isEqualTo(3);
+          assertThat(busy.condition().activity()).isEqualTo(CopyActivity.BUSY);
+          assertThat(busy.revision()).isGreaterThan(revision);
+        });
     assertThat(responder.onCheck(check(4), HeartbeatResponder.MAX_RUNNING_MS - 1)).isPresent();
     assertThat(responder.onCheck(check(4), HeartbeatResponder.MAX_RUNNING_MS)).isEmpty();
     assertThat(heartbeat(5, revision, HeartbeatResponder.MAX_RUNNING_MS)).isEmpty();
@@ -174,13 +173,12 @@ class HeartbeatResponderTest {
   @Test
   void aBlockedWriteIsAStalledDiskAndNotADeadProcess() {
     long blockedMs =
-        duringAWrite(
-            () -> {
-              assertThat(diskReports(0, 1_800)).containsExactly(DiskHealth.OK, DiskHealth.SLOW);
-              assertThat(diskReports(2_000, 9_800)).containsExactly(DiskHealth.STALLED);
-              assertThat(diskReports(10_000, 59_800)).containsExactly(DiskHealth.FAILED);
-              assertThat(diskReports(60_000, 60_000)).isEmpty();
-            });
+        duringAWrite(() -> {
+          assertThat(diskReports(0, 1_800)).containsExactly(DiskHealth.OK, DiskHealth.SLOW);
+          assertThat(diskReports(2_000, 9_800)).containsExactly(DiskHealth.STALLED);
+          assertThat(diskReports(10_000, 59_800)).containsExactly(DiskHealth.FAILED);
+          assertThat(diskReports(60_000, 60_000)).isEmpty();
+        });
     assertThat(blockedMs).isEqualTo(60_000);
     responder.publish(report(0, 60_100));
     assertThat(diskReports(60_200, 60_200)).containsExactly(DiskHealth.OK);
@@ -188,25 +186,23 @@ class HeartbeatResponderTest {
 
   @Test
   void aPauseOfTheProcessDuringAWriteIsNotBlamedOnTheDisk() {
-    duringAWrite(
-        () -> {
-          diskReports(0, 0);
-          responder.onFence(2, 30_000);
-          assertThat(diskReports(30_000, 30_000)).containsExactly(DiskHealth.OK);
-        });
+    duringAWrite(() -> {
+      diskReports(0, 0);
+      responder.onFence(2, 30_000);
+      assertThat(diskReports(30_000, 30_000)).containsExactly(DiskHealth.OK);
+    });
   }
 
   @Test
   void aBlockedMasterThatMustHandOverIsSilentUntilItIsReplaced() {
-    duringAWrite(
-        () -> {
-          diskReports(0, 2_000);
-          responder.onFence(2, 2_000);
-          responder.onTopology(shard(2, "node-1"));
-          assertThat(diskReports(2_200, 4_000)).isEmpty();
-          responder.onTopology(shard(3, "node-2"));
-          assertThat(diskReports(4_200, 4_200)).containsExactly(DiskHealth.FAILED);
-        });
+    duringAWrite(() -> {
+      diskReports(0, 2_000);
+      responder.onFence(2, 2_000);
+      responder.onTopology(shard(2, "node-1"));
+      assertThat(diskReports(2_200, 4_000)).isEmpty();
+      responder.onTopology(shard(3, "node-2"));
+      assertThat(diskReports(4_200, 4_200)).containsExactly(DiskHealth.FAILED);
+    });
   }
 
   private static Shard shard(long epoch, String master) {

@@ -206,11 +206,10 @@ class ControlTransportTest {
         ControlTransport node = ControlTransport.open(nodeAddress, BIND, 2, tls)) {
       node.receive(Role.NODE, received::add);
       await()
-          .until(
-              () -> {
-                sentinel.send(Role.SENTINEL, nodeAddress, round.getFirst());
-                return sentinel.openPeers().contains(nodeAddress);
-              });
+          .until(() -> {
+            sentinel.send(Role.SENTINEL, nodeAddress, round.getFirst());
+            return sentinel.openPeers().contains(nodeAddress);
+          });
 
       sentinel.thread().execute(() -> round.forEach(c -> sentinel.send(Role.NODE, nodeAddress, c)));
 

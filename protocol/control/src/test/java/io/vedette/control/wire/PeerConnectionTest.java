@@ -178,15 +178,14 @@ class PeerConnectionTest {
       keepConnecting(peer, auth(SECRET, Openness.NO));
 
       await()
-          .untilAsserted(
-              () -> {
-                assertThat(SELF.database().problems(MonotonicClock.nowMs()))
-                    .anyMatch(it -> it.subject().equals(peer.toString()));
-                assertThat(called.foreignPeerProblems())
-                    .singleElement()
-                    .asString()
-                    .contains("127.0.0.1", "different secret");
-              });
+          .untilAsserted(() -> {
+            assertThat(SELF.database().problems(MonotonicClock.nowMs()))
+                .anyMatch(it -> it.subject().equals(peer.toString()));
+            assertThat(called.foreignPeerProblems())
+                .singleElement()
+                .asString()
+                .contains("127.0.0.1", "different secret");
+          });
     }
   }
 }

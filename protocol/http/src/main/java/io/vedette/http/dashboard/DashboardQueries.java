@@ -47,9 +47,8 @@ public final class DashboardQueries implements DashboardSource {
         shard ->
             source
                 .handOver(shard)
-                .thenApply(
-                    answer ->
-                        answer.status() + " " + new String(answer.body(), StandardCharsets.UTF_8)));
+                .thenApply(answer ->
+                    answer.status() + " " + new String(answer.body(), StandardCharsets.UTF_8)));
   }
 
   @Override
@@ -80,10 +79,9 @@ public final class DashboardQueries implements DashboardSource {
   public CompletionStage<WebResponse> handOver(String shard) {
     return sentinel
         .ask(HANDOVER, shard)
-        .thenApply(
-            answer -> {
-              String[] word = answer.strip().split(" ", 2);
-              return WebResponse.text(Integer.parseInt(word[0]), word[1]);
-            });
+        .thenApply(answer -> {
+          String[] word = answer.strip().split(" ", 2);
+          return WebResponse.text(Integer.parseInt(word[0]), word[1]);
+        });
   }
 }

@@ -64,14 +64,13 @@ public final class FamilyLatencies {
   }
 
   public void add(FamilyLatencies others) {
-    others.byFamily.forEach(
-        (family, more) -> {
-          Times times = byFamily.computeIfAbsent(family, _ -> new Times());
-          for (int i = 0; i < times.counts.length; i++) {
-            times.counts[i] += more.counts[i];
-          }
-          times.nanos += more.nanos;
-        });
+    others.byFamily.forEach((family, more) -> {
+      Times times = byFamily.computeIfAbsent(family, _ -> new Times());
+      for (int i = 0; i < times.counts.length; i++) {
+        times.counts[i] += more.counts[i];
+      }
+      times.nanos += more.nanos;
+    });
   }
 
   /**
@@ -80,14 +79,13 @@ public final class FamilyLatencies {
    * @param labels added to the family label
    */
   public void tell(MetricSet out, String name, String help, String... labels) {
-    byFamily.forEach(
-        (family, times) -> {
-          if (Arrays.stream(times.counts).anyMatch(count -> count > 0)) {
-            String[] all = Arrays.copyOf(labels, labels.length + 2);
-            all[labels.length] = "family";
-            all[labels.length + 1] = family.text();
-            out.histogram(name, help, HIGHEST_SECONDS, times.counts, times.nanos / NANOS, all);
-          }
-        });
+    byFamily.forEach((family, times) -> {
+      if (Arrays.stream(times.counts).anyMatch(count -> count > 0)) {
+        String[] all = Arrays.copyOf(labels, labels.length + 2);
+        all[labels.length] = "family";
+        all[labels.length + 1] = family.text();
+        out.histogram(name, help, HIGHEST_SECONDS, times.counts, times.nanos / NANOS, all);
+      }
+    });
   }
 }

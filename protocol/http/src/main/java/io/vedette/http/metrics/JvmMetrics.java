@@ -49,12 +49,11 @@ public final class JvmMetrics {
     process(out);
     Tls.ofMember()
         .certificateDaysLeft()
-        .ifPresent(
-            days ->
-                out.gauge(
-                    "vedette_tls_certificate_days_left",
-                    "Days until the TLS certificate of the process, or the CA that signed it, expires",
-                    days));
+        .ifPresent(days ->
+            out.gauge(
+                "vedette_tls_certificate_days_left",
+                "Days until the TLS certificate of the process, or the CA that signed it, expires",
+                days));
     return out;
   }
 

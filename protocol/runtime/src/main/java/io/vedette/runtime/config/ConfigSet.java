@@ -43,10 +43,9 @@ public final class ConfigSet {
     boolean isAffectedBy(
         ConfigSet set, Map<Directive<?>, Object> before, Set<Directive<?>> explicitDirectives) {
       return directives.stream()
-          .anyMatch(
-              d ->
-                  d.isReread() && explicitDirectives.contains(d)
-                      || !set.get(d).equals(before.getOrDefault(d, set.defaultOf(d))));
+          .anyMatch(d ->
+              d.isReread() && explicitDirectives.contains(d)
+                  || !set.get(d).equals(before.getOrDefault(d, set.defaultOf(d))));
     }
   }
 

@@ -24,11 +24,10 @@ public record CpuTimes(double userSeconds, double systemSeconds) {
 
   public static CpuTimes ofProcess() {
     return read("/proc/self/stat")
-        .orElseGet(
-            () ->
-                ofNanos(
-                    ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
-                        .getProcessCpuTime()));
+        .orElseGet(() ->
+            ofNanos(
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
+                    .getProcessCpuTime()));
   }
 
   /** Returns the CPU time of the calling thread. */

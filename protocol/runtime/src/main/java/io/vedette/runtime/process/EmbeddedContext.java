@@ -96,14 +96,13 @@ public final class EmbeddedContext extends MemberContext {
   @Override
   public void exit(int status) {
     if (!isHalted() && isExiting.compareAndSet(false, true)) {
-      run(
-          () -> {
-            try {
-              hooks.forEach(Runnable::run);
-            } finally {
-              halt(status);
-            }
-          });
+      run(() -> {
+        try {
+          hooks.forEach(Runnable::run);
+        } finally {
+          halt(status);
+        }
+      });
     }
   }
 

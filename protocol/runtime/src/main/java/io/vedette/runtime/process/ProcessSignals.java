@@ -101,13 +101,12 @@ public final class ProcessSignals {
   /** Runs the task on SIGTERM, on a JVM thread, and then exits as the JVM would. */
   public static void exitAfterSigterm(Runnable task) {
     MemberContext member = MemberContext.current();
-    member.onSignal(
-        name -> {
-          if (!name.equals(INTERRUPT)) {
-            task.run();
-          }
-          member.exit(name.equals(INTERRUPT) ? INTERRUPTED : TERMINATED);
-        });
+    member.onSignal(name -> {
+      if (!name.equals(INTERRUPT)) {
+        task.run();
+      }
+      member.exit(name.equals(INTERRUPT) ? INTERRUPTED : TERMINATED);
+    });
   }
 
   private static Object constant(String name) throws ReflectiveOperationException {

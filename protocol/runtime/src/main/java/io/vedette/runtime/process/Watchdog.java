@@ -128,12 +128,11 @@ public final class Watchdog {
   private void end(Watched hungThread) {
     String text = hungThread.text();
     Future<?> logTask =
-        logExecutor.submit(
-            () ->
-                LOG.error(
-                    "Watchdog: {}; exiting so that the process can be restarted{}",
-                    text,
-                    hungThread.stack()));
+        logExecutor.submit(() ->
+            LOG.error(
+                "Watchdog: {}; exiting so that the process can be restarted{}",
+                text,
+                hungThread.stack()));
     try {
       logTask.get(EXIT_LOG_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException | ExecutionException | TimeoutException _) {

@@ -54,20 +54,18 @@ final class ValueChecks {
   }
 
   static RdbDecoder strings() {
-    return new Repeated(
-        (in, scratch) -> {
-          in.string(scratch);
-          return 1;
-        });
+    return new Repeated((in, scratch) -> {
+      in.string(scratch);
+      return 1;
+    });
   }
 
   static RdbDecoder pairs() {
-    return new Repeated(
-        (in, scratch) -> {
-          in.string(scratch);
-          in.string(scratch);
-          return 1;
-        });
+    return new Repeated((in, scratch) -> {
+      in.string(scratch);
+      in.string(scratch);
+      return 1;
+    });
   }
 
   static RdbDecoder hashFields(int type) {
@@ -89,28 +87,26 @@ final class ValueChecks {
   }
 
   static RdbDecoder binaryScores() {
-    return new Repeated(
-        (in, scratch) -> {
-          in.string(scratch);
-          checkScore(Double.longBitsToDouble(in.littleEndian(8)));
-          return 1;
-        });
+    return new Repeated((in, scratch) -> {
+      in.string(scratch);
+      checkScore(Double.longBitsToDouble(in.littleEndian(8)));
+      return 1;
+    });
   }
 
   static RdbDecoder textScores() {
-    return new Repeated(
-        (in, scratch) -> {
-          in.string(scratch);
-          int length = in.byte1();
-          if (length == SCORE_NAN) {
-            throw new RdbException("Zset with NAN score detected");
-          }
-          if (length < SCORE_NAN) {
-            in.raw(length, scratch);
-            checkScore(scratch.toString());
-          }
-          return 1;
-        });
+    return new Repeated((in, scratch) -> {
+      in.string(scratch);
+      int length = in.byte1();
+      if (length == SCORE_NAN) {
+        throw new RdbException("Zset with NAN score detected");
+      }
+      if (length < SCORE_NAN) {
+        in.raw(length, scratch);
+        checkScore(scratch.toString());
+      }
+      return 1;
+    });
   }
 
   private static void checkScore(String text) throws RdbException {
@@ -128,28 +124,24 @@ final class ValueChecks {
   }
 
   static RdbDecoder ziplists() {
-    return new Repeated(
-        (in, scratch) -> {
-          in.string(scratch);
-          return Ziplist.read(
-              scratch.bytes(), scratch.offset(), scratch.length(), PackedVisitor.NONE);
-        });
+    return new Repeated((in, scratch) -> {
+      in.string(scratch);
+      return Ziplist.read(scratch.bytes(), scratch.offset(), scratch.length(), PackedVisitor.NONE);
+    });
   }
 
   static RdbDecoder quicklistNodes() {
-    return new Repeated(
-        (in, scratch) -> {
-          long container = in.length();
-          in.string(scratch);
-          if (container == NODE_PLAIN) {
-            return 1;
-          }
-          if (container != NODE_PACKED) {
-            throw new RdbException("Unknown quicklist node container type " + container);
-          }
-          return Listpack.read(
-              scratch.bytes(), scratch.offset(), scratch.length(), PackedVisitor.NONE);
-        });
+    return new Repeated((in, scratch) -> {
+      long container = in.length();
+      in.string(scratch);
+      if (container == NODE_PLAIN) {
+        return 1;
+      }
+      if (container != NODE_PACKED) {
+        throw new RdbException("Unknown quicklist node container type " + container);
+      }
+      return Listpack.read(scratch.bytes(), scratch.offset(), scratch.length(), PackedVisitor.NONE);
+    });
   }
 
   private static Slice string(RdbInput in) throws RdbException, RdbInput.Underflow {

@@ -205,13 +205,12 @@ class EveryTypeTest {
   @Test
   void countsFunctionsAndSkipsModuleData() throws Exception {
     byte[] rdb =
-        rdb(
-            out -> {
-              out.writeByte(0xF5);
-              string(out, HexFormat.of().formatHex("#!lua name=l\n".getBytes()));
-              out.writeByte(0xF7);
-              raw(out, "81 0123456789abcdef 02 01 05 0161 00");
-            });
+        rdb(out -> {
+          out.writeByte(0xF5);
+          string(out, HexFormat.of().formatHex("#!lua name=l\n".getBytes()));
+          out.writeByte(0xF7);
+          raw(out, "81 0123456789abcdef 02 01 05 0161 00");
+        });
     assertThat(check(rdb, 1).functions()).isEqualTo(1);
     byte[] early = rdb(out -> out.writeByte(0xF6));
     assertThatThrownBy(() -> check(early, 100)).hasMessageContaining("Pre-release");

@@ -27,13 +27,12 @@ public record CertificateExpiry(Instant own, Optional<Instant> authority) {
             .min(Comparator.naturalOrder())
             .orElseThrow(),
         chains.stream()
-            .flatMap(
-                chain ->
-                    trusted.stream()
-                        .filter(ca -> hasSigned(ca, chain[chain.length - 1]))
-                        .map(CertificateExpiry::end)
-                        .max(Comparator.naturalOrder())
-                        .stream())
+            .flatMap(chain ->
+                trusted.stream()
+                    .filter(ca -> hasSigned(ca, chain[chain.length - 1]))
+                    .map(CertificateExpiry::end)
+                    .max(Comparator.naturalOrder())
+                    .stream())
             .min(Comparator.naturalOrder()));
   }
 

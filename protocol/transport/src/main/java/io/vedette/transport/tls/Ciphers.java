@@ -72,20 +72,18 @@ record Ciphers(List<String> protocols, List<String> suites, List<String> older) 
           .warn("Ignoring {} in {}: not supported", String.join(", ", skipped), directive);
     }
     return names.stream()
-        .map(
-            word ->
-                known.stream()
-                    .filter(word::equalsIgnoreCase)
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            new IllegalArgumentException(
-                                String.format(
-                                    Locale.ROOT,
-                                    "%s: %s is not supported; supported values: %s",
-                                    directive,
-                                    word,
-                                    String.join(" ", known)))))
+        .map(word ->
+            known.stream()
+                .filter(word::equalsIgnoreCase)
+                .findFirst()
+                .orElseThrow(() ->
+                    new IllegalArgumentException(
+                        String.format(
+                            Locale.ROOT,
+                            "%s: %s is not supported; supported values: %s",
+                            directive,
+                            word,
+                            String.join(" ", known)))))
         .distinct()
         .toList();
   }

@@ -54,24 +54,22 @@ final class HandshakeQueue {
   /** Runs a task of the TLS engine on the signer thread, and then {@code onDone} on the loop. */
   void delegate(Runnable task, Runnable onDone) {
     signerTasks++;
-    signer.execute(
-        () -> {
-          try {
-            task.run();
-          } finally {
-            complete(onDone);
-          }
-        });
+    signer.execute(() -> {
+      try {
+        task.run();
+      } finally {
+        complete(onDone);
+      }
+    });
   }
 
   private void complete(Runnable onDone) {
     try {
-      loop.execute(
-          () -> {
-            signerTasks--;
-            schedule();
-            onDone.run();
-          });
+      loop.execute(() -> {
+        signerTasks--;
+        schedule();
+        onDone.run();
+      });
     } catch (RejectedExecutionException _) {
       // The event loop has stopped and closed its connections.
     }

@@ -267,13 +267,12 @@ final class ArchiveFiles {
   static Stream<BaseSnapshot> basesIn(BackupInventory.Entry backup) {
     return backup.intactFiles().stream()
         .filter(file -> !file.isImporting())
-        .map(
-            file ->
-                new BaseSnapshot(
-                    backup.path(),
-                    file.name(),
-                    backup.startMs(),
-                    new StreamPosition(file.replicationId(), file.streamOffset())));
+        .map(file ->
+            new BaseSnapshot(
+                backup.path(),
+                file.name(),
+                backup.startMs(),
+                new StreamPosition(file.replicationId(), file.streamOffset())));
   }
 
   /**

@@ -212,10 +212,9 @@ public final class ArchiveTail {
         return Optional.empty();
       }
       return streamOf(shard, base.getKey(), to)
-          .map(
-              stream ->
-                  new ReplayStep(
-                      shard, shared, Optional.of(base.getValue()), base.getKey(), to, stream));
+          .map(stream ->
+              new ReplayStep(
+                  shard, shared, Optional.of(base.getValue()), base.getKey(), to, stream));
     }
 
     /** Returns the parts of a shard's stream between two offsets; empty if one is missing. */

@@ -146,14 +146,13 @@ public final class Archiver {
   private static Thread start(String name, Task task) {
     return Thread.ofVirtual()
         .name(name)
-        .start(
-            () -> {
-              try {
-                task.run();
-              } catch (InterruptedException _) {
-                // Stopped.
-              }
-            });
+        .start(() -> {
+          try {
+            task.run();
+          } catch (InterruptedException _) {
+            // Stopped.
+          }
+        });
   }
 
   private void takeCuts(CutClient cuts, ArchiveState state, CutRecorder recorder)

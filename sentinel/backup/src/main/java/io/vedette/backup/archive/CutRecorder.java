@@ -171,11 +171,10 @@ final class CutRecorder {
   private void storeStreams() throws IOException, InterruptedException {
     List<Callable<Void>> uploads = new ArrayList<>();
     for (ShardFollower follower : state.followers.values()) {
-      uploads.add(
-          () -> {
-            follower.store();
-            return null;
-          });
+      uploads.add(() -> {
+        follower.store();
+        return null;
+      });
     }
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Future<Void> upload : threads.invokeAll(uploads)) {

@@ -156,12 +156,11 @@ public final class CutAttempt {
       fail(
           "transaction " + partial.iterator().next() + " waits for a majority of a shard's copies");
     }
-    reports.forEach(
-        (shard, report) -> {
-          if (needsSnapshots && report.get("snapshot-in-progress").text().equals("1")) {
-            fail(shard + " is writing another snapshot");
-          }
-        });
+    reports.forEach((shard, report) -> {
+      if (needsSnapshots && report.get("snapshot-in-progress").text().equals("1")) {
+        fail(shard + " is writing another snapshot");
+      }
+    });
   }
 
   private State onPaused(Map<String, Map<String, Reply>> reports, long nowMs) {
@@ -176,18 +175,17 @@ public final class CutAttempt {
 
   private static List<ShardPosition> positionsIn(Map<String, Map<String, Reply>> reports) {
     List<ShardPosition> reported = new ArrayList<>();
-    reports.forEach(
-        (shard, report) ->
-            reported.add(
-                new ShardPosition(
-                    shard,
-                    slotsOf(report),
-                    report.get("hides-other-slots").text().equals("1"),
-                    report.get("importing").text().equals("1"),
-                    report.get("restoring").text().equals("1"),
-                    report.get("replication-id").text(),
-                    Long.parseLong(report.get("offset").text()),
-                    placementOf(report))));
+    reports.forEach((shard, report) ->
+        reported.add(
+            new ShardPosition(
+                shard,
+                slotsOf(report),
+                report.get("hides-other-slots").text().equals("1"),
+                report.get("importing").text().equals("1"),
+                report.get("restoring").text().equals("1"),
+                report.get("replication-id").text(),
+                Long.parseLong(report.get("offset").text()),
+                placementOf(report))));
     return List.copyOf(reported);
   }
 

@@ -39,9 +39,8 @@ public record BackupSettings(
   public static final Directive<Boolean> ARCHIVE = Directive.yesNo("backup-archive", false);
   public static final Directive<Duration> ARCHIVE_INTERVAL =
       Directive.of("backup-archive-interval", new DurationType(false), Duration.ofSeconds(2))
-          .unless(
-              time ->
-                  time.compareTo(Archiver.MAX_UPLOAD_INTERVAL) > 0 ? "must be at most 1m" : null);
+          .unless(time ->
+              time.compareTo(Archiver.MAX_UPLOAD_INTERVAL) > 0 ? "must be at most 1m" : null);
 
   public static final Directive<Duration> STANDBY_DELAY =
       Directive.of("backup-standby-delay", new DurationType(true), Duration.ZERO);

@@ -51,15 +51,14 @@ record RetentionPlan(
         lastIntactMs,
         base,
         past.stream()
-            .filter(
-                entry ->
-                    entry.startMs()
-                        < switch (entry.state()) {
-                          case GOOD -> startOf(base);
-                          case PARTIAL, DAMAGED -> startOf(intactBase);
-                          case INCOMPLETE -> Math.max(lastIntactMs, nowMs - ABANDONED_AFTER_MS);
-                          case UNREADABLE -> Long.MIN_VALUE;
-                        })
+            .filter(entry ->
+                entry.startMs()
+                    < switch (entry.state()) {
+                      case GOOD -> startOf(base);
+                      case PARTIAL, DAMAGED -> startOf(intactBase);
+                      case INCOMPLETE -> Math.max(lastIntactMs, nowMs - ABANDONED_AFTER_MS);
+                      case UNREADABLE -> Long.MIN_VALUE;
+                    })
             .toList());
   }
 

@@ -31,10 +31,9 @@ public final class RunnerChoice {
               peers.stream().anyMatch(p -> p.state() == State.RUNNING && p.hasLowerAddress());
           case STANDBY ->
               peers.stream()
-                  .anyMatch(
-                      p ->
-                          p.state() == State.RUNNING
-                              || p.state() == State.STANDBY && p.hasLowerAddress());
+                  .anyMatch(p ->
+                      p.state() == State.RUNNING
+                          || p.state() == State.STANDBY && p.hasLowerAddress());
           // One round in standby lets the sentinels that got a new setting see each other.
           case INELIGIBLE -> true;
         };

@@ -164,11 +164,10 @@ final class ArchiveFollower {
     long fromMs = applied == null ? 0 : applied.timeMs();
     return archive
         .plan(paths, fromMs, Math.max(fromMs, untilMs), primary)
-        .orElseThrow(
-            () ->
-                new IOException(
-                    "the destination has no restorable cut for this standby yet; check that the"
-                        + " primary has backup-archive on and the same backup-destination"));
+        .orElseThrow(() ->
+            new IOException(
+                "the destination has no restorable cut for this standby yet; check that the"
+                    + " primary has backup-archive on and the same backup-destination"));
   }
 
   /**

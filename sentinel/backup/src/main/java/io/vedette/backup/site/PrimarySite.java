@@ -155,10 +155,9 @@ final class PrimarySite {
 
   private List<Long> silentStandbys(SiteRecords records) {
     return records.standbysOf(cluster.topology().databaseId()).stream()
-        .filter(
-            id ->
-                records.reportsOf(id).stream()
-                    .allMatch(it -> cluster.nowMs() - it.timeMs() >= MAX_SILENCE_MS))
+        .filter(id ->
+            records.reportsOf(id).stream()
+                .allMatch(it -> cluster.nowMs() - it.timeMs() >= MAX_SILENCE_MS))
         .toList();
   }
 
@@ -175,10 +174,9 @@ final class PrimarySite {
     long nowMs = cluster.nowMs();
     return reports.stream()
         .filter(it -> nowMs - it.timeMs() < MAX_REPORT_AGE_MS)
-        .map(
-            it ->
-                new SiteHealth.Standby(
-                    Long.toHexString(it.siteId()), it.lagMs(), Math.max(0, nowMs - it.timeMs())))
+        .map(it ->
+            new SiteHealth.Standby(
+                Long.toHexString(it.siteId()), it.lagMs(), Math.max(0, nowMs - it.timeMs())))
         .toList();
   }
 

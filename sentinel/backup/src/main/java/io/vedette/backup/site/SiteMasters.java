@@ -73,11 +73,10 @@ record SiteMasters(SiteCluster cluster, Topology topology) {
   /** Whether each shard of a cut has exactly the cut's data. */
   static boolean areAt(ArchivedCut cut, Map<String, Data> masters) {
     return IntStream.range(0, cut.shards().size())
-        .allMatch(
-            i -> {
-              Data data = masters.get(cut.shards().get(i).name());
-              return data != null && data.path().getLast().equals(cut.position(i));
-            });
+        .allMatch(i -> {
+          Data data = masters.get(cut.shards().get(i).name());
+          return data != null && data.path().getLast().equals(cut.position(i));
+        });
   }
 
   /**

@@ -20,13 +20,12 @@ final class TakeoverCheck {
     return masters.entrySet().stream()
         .filter(shard -> shard.getValue().memoryPercent() > MAX_MEMORY_PERCENT)
         .findFirst()
-        .map(
-            shard ->
-                shard.getKey()
-                    + " holds "
-                    + shard.getValue().memoryPercent()
-                    + " % of its memory limit, so as a primary it would evict keys or refuse"
-                    + " writes; raise maxmemory or the heap on this site");
+        .map(shard ->
+            shard.getKey()
+                + " holds "
+                + shard.getValue().memoryPercent()
+                + " % of its memory limit, so as a primary it would evict keys or refuse"
+                + " writes; raise maxmemory or the heap on this site");
   }
 
   /**

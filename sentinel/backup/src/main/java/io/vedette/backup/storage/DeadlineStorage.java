@@ -80,20 +80,18 @@ public record DeadlineStorage(BackupStorage storage, long timeoutMs, BooleanSupp
 
   @Override
   public void write(String name, byte[] content) throws IOException {
-    await(
-        () -> {
-          storage.write(name, content);
-          return null;
-        });
+    await(() -> {
+      storage.write(name, content);
+      return null;
+    });
   }
 
   @Override
   public void delete(String name) throws IOException {
-    await(
-        () -> {
-          storage.delete(name);
-          return null;
-        });
+    await(() -> {
+      storage.delete(name);
+      return null;
+    });
   }
 
   private <T> T await(Callable<T> request) throws IOException {

@@ -102,11 +102,8 @@ final class S3Account {
     return builder
         .region(Region.of(region))
         .defaultsMode(DefaultsMode.STANDARD)
-        .overrideConfiguration(
-            client ->
-                client
-                    .defaultProfileFile(noProfiles())
-                    .retryStrategy(AwsRetryStrategy.doNotRetry()));
+        .overrideConfiguration(client ->
+            client.defaultProfileFile(noProfiles()).retryStrategy(AwsRetryStrategy.doNotRetry()));
   }
 
   private static ProfileFile noProfiles() {
@@ -177,15 +174,12 @@ final class S3Account {
             .map(Path::of)
             .or(() -> variable("HOME").map(home -> Path.of(home, ".aws", "credentials")))
             .filter(Files::isReadable)
-            .map(
-                file ->
-                    ProfileFile.builder().content(file).type(ProfileFile.Type.CREDENTIALS).build())
+            .map(file ->
+                ProfileFile.builder().content(file).type(ProfileFile.Type.CREDENTIALS).build())
             .flatMap(file -> file.profile(variable("AWS_PROFILE").orElse("default")));
-    return keys(
-        name ->
-            profile.flatMap(
-                found ->
-                    found.property(name.toLowerCase(Locale.ROOT)).or(() -> found.property(name))));
+    return keys(name ->
+        profile.flatMap(
+            found -> found.property(name.toLowerCase(Locale.ROOT)).or(() -> found.property(name))));
   }
 
   private static AwsCredentials keys(Function<String, Optional<String>> source) {

@@ -46,9 +46,8 @@ final class S3Download extends InputStream {
   private int readOnce(S3Client s3, byte[] bytes, int offset, int length) throws IOException {
     if (in == null) {
       in =
-          s3.getObject(
-              get ->
-                  get.bucket(bucket.name).key(key).ifMatch(etag).range("bytes=" + position + "-"));
+          s3.getObject(get ->
+              get.bucket(bucket.name).key(key).ifMatch(etag).range("bytes=" + position + "-"));
       if (etag == null || !Objects.equals(in.response().contentLength(), sizeBytes - position)) {
         close();
         throw new IllegalStateException(

@@ -162,11 +162,8 @@ public final class S3Storage implements BackupStorage {
               upload.key(),
               s3 ->
                   s3
-                      .listPartsPaginator(
-                          list ->
-                              list.bucket(bucket.name)
-                                  .key(upload.key())
-                                  .uploadId(upload.uploadId()))
+                      .listPartsPaginator(list ->
+                          list.bucket(bucket.name).key(upload.key()).uploadId(upload.uploadId()))
                       .parts()
                       .stream()
                       .toList());

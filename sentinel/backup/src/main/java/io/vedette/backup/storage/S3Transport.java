@@ -78,19 +78,17 @@ final class S3Transport implements SdkHttpClient {
         HttpExecuteRequest.builder().request(request.httpRequest());
     request
         .contentStreamProvider()
-        .ifPresent(
-            body ->
-                counted.contentStreamProvider(
-                    () ->
-                        new FilterInputStream(body.newStream()) {
-                          @Override
-                          public int read(byte[] bytes, int offset, int length) throws IOException {
-                            int count = in.read(bytes, offset, length);
-                            progressMs.set(MonotonicClock.nowMs());
-                            progress.accept(sentBytes.addAndGet(Math.max(count, 0)));
-                            return count;
-                          }
-                        }));
+        .ifPresent(body ->
+            counted.contentStreamProvider(() ->
+                new FilterInputStream(body.newStream()) {
+                  @Override
+                  public int read(byte[] bytes, int offset, int length) throws IOException {
+                    int count = in.read(bytes, offset, length);
+                    progressMs.set(MonotonicClock.nowMs());
+                    progress.accept(sentBytes.addAndGet(Math.max(count, 0)));
+                    return count;
+                  }
+                }));
     FutureTask<HttpExecuteResponse> exchange =
         new FutureTask<>(http.prepareRequest(counted.build()));
     return new ExecutableHttpRequest() {

@@ -99,13 +99,12 @@ final class S3Upload extends BackupStorage.Upload {
               .sendWithLongRetries(
                   key,
                   s3 ->
-                      s3.createMultipartUpload(
-                          create ->
-                              create
-                                  .bucket(bucket.name)
-                                  .key(key)
-                                  .serverSideEncryption(encryption)
-                                  .ssekmsKeyId(kmsKeyId)))
+                      s3.createMultipartUpload(create ->
+                          create
+                              .bucket(bucket.name)
+                              .key(key)
+                              .serverSideEncryption(encryption)
+                              .ssekmsKeyId(kmsKeyId)))
               .uploadId();
       OPEN.add(uploadId);
     }
@@ -128,10 +127,9 @@ final class S3Upload extends BackupStorage.Upload {
     transfer =
         new Transfer(
             part,
-            new FutureTask<>(
-                () ->
-                    ScopedValue.where(S3Transport.PROGRESS, part::onSent)
-                        .call(() -> bucket.sendWithLongRetries(key, request))));
+            new FutureTask<>(() ->
+                ScopedValue.where(S3Transport.PROGRESS, part::onSent)
+                    .call(() -> bucket.sendWithLongRetries(key, request))));
     Thread.startVirtualThread(transfer.etag());
     filling = new S3Part();
   }
@@ -187,13 +185,12 @@ final class S3Upload extends BackupStorage.Upload {
           key,
           s3 -> {
             attempts.incrementAndGet();
-            return s3.completeMultipartUpload(
-                complete ->
-                    complete
-                        .bucket(bucket.name)
-                        .key(key)
-                        .uploadId(uploadId)
-                        .multipartUpload(upload -> upload.parts(sentParts)));
+            return s3.completeMultipartUpload(complete ->
+                complete
+                    .bucket(bucket.name)
+                    .key(key)
+                    .uploadId(uploadId)
+                    .multipartUpload(upload -> upload.parts(sentParts)));
           });
     } catch (NoSuchFileException e) {
       // An attempt whose reply was lost may have completed the upload, which then no longer exists.

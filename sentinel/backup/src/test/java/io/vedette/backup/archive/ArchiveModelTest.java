@@ -320,14 +320,11 @@ class ArchiveModelTest {
     Map<Long, Map<String, String>> expected = model.expected();
     model
         .restoreAll()
-        .forEach(
-            (timeMs, data) -> {
-              if (data != null || timeMs >= intactFromMs) {
-                assertThat(data)
-                    .as("seed %d, time %d", seed, timeMs)
-                    .isEqualTo(expected.get(timeMs));
-              }
-            });
+        .forEach((timeMs, data) -> {
+          if (data != null || timeMs >= intactFromMs) {
+            assertThat(data).as("seed %d, time %d", seed, timeMs).isEqualTo(expected.get(timeMs));
+          }
+        });
   }
 
   @ParameterizedTest

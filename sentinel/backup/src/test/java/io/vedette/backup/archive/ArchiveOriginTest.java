@@ -58,12 +58,11 @@ class ArchiveOriginTest {
   void theFirstCutWaitsUntilThePrimaryIsRecorded() throws Exception {
     AtomicBoolean hasFailed = new AtomicBoolean();
     BackupStorage failsOnce =
-        storage.observedBy(
-            (operation, _, _) -> {
-              if (operation.equals("put") && !hasFailed.getAndSet(true)) {
-                throw new IOException("down");
-              }
-            });
+        storage.observedBy((operation, _, _) -> {
+          if (operation.equals("put") && !hasFailed.getAndSet(true)) {
+            throw new IOException("down");
+          }
+        });
     assertThat(recordsAtFirstCut(failsOnce, 0))
         .containsExactly(new SiteRecord(SiteRecord.Kind.ORIGIN, 0, 7, 0));
   }

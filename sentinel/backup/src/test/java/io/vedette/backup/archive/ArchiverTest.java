@@ -104,17 +104,16 @@ class ArchiverTest {
 
   private static ServerSocket listen(Function<List<String>, String> script) throws IOException {
     ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            while (true) {
-              Socket socket = server.accept();
-              Thread.startVirtualThread(() -> serve(socket, script));
-            }
-          } catch (IOException _) {
-            // The test has closed the server.
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        while (true) {
+          Socket socket = server.accept();
+          Thread.startVirtualThread(() -> serve(socket, script));
+        }
+      } catch (IOException _) {
+        // The test has closed the server.
+      }
+    });
     return server;
   }
 

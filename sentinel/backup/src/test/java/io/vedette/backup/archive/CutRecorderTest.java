@@ -96,12 +96,11 @@ class CutRecorderTest {
     List<String> written = new ArrayList<>();
     BackupStorage storage =
         new MapStorage()
-            .observedBy(
-                (operation, path, _) -> {
-                  if (operation.equals("put")) {
-                    written.add(path);
-                  }
-                });
+            .observedBy((operation, path, _) -> {
+              if (operation.equals("put")) {
+                written.add(path);
+              }
+            });
     CutRecorder recorder = resumedRecorder(storage);
     ShardFollower follower = resumed.followers.get("a");
     resumed.pace.set(ArchivePace.Demand.SWITCHOVER);

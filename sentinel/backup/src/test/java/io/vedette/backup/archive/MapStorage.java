@@ -85,13 +85,12 @@ public final class MapStorage implements BackupStorage {
     NavigableMap<String, Long> sizes = new TreeMap<>();
     files
         .subMap(prefix, prefix + Character.MAX_VALUE)
-        .forEach(
-            (path, bytes) -> {
-              int end = path.indexOf('/', prefix.length()) + 1;
-              sizes.put(
-                  path.substring(prefix.length(), end == 0 ? path.length() : end),
-                  end == 0 ? bytes.length : 0L);
-            });
+        .forEach((path, bytes) -> {
+          int end = path.indexOf('/', prefix.length()) + 1;
+          sizes.put(
+              path.substring(prefix.length(), end == 0 ? path.length() : end),
+              end == 0 ? bytes.length : 0L);
+        });
     return sizes.tailMap(start, false);
   }
 

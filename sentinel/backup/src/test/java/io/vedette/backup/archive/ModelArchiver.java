@@ -89,17 +89,16 @@ public final class ModelArchiver {
     return new Cut(
         clockMs.getAsLong(),
         shards.stream()
-            .map(
-                shard ->
-                    new ShardPosition(
-                        "shard",
-                        SlotSet.NONE,
-                        false,
-                        false,
-                        isRestoring,
-                        shard.history,
-                        shard.data.length(),
-                        KeyPlacement.DEFAULT))
+            .map(shard ->
+                new ShardPosition(
+                    "shard",
+                    SlotSet.NONE,
+                    false,
+                    false,
+                    isRestoring,
+                    shard.history,
+                    shard.data.length(),
+                    KeyPlacement.DEFAULT))
             .toList());
   }
 

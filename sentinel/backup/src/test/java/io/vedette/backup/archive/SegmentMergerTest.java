@@ -83,15 +83,14 @@ class SegmentMergerTest {
   void aRestoreSurvivesAMergeAfterItsListing() throws IOException {
     AtomicBoolean hasMerged = new AtomicBoolean();
     BackupStorage racing =
-        storage.observedBy(
-            (operation, _, _) -> {
-              synchronized (hasMerged) {
-                if (operation.equals("get") && !hasMerged.getAndSet(true)) {
-                  merger.runPass(HOUR_MS);
-                  merger.runPass(HOUR_MS);
-                }
-              }
-            });
+        storage.observedBy((operation, _, _) -> {
+          synchronized (hasMerged) {
+            if (operation.equals("get") && !hasMerged.getAndSet(true)) {
+              merger.runPass(HOUR_MS);
+              merger.runPass(HOUR_MS);
+            }
+          }
+        });
     assertThat(copy(racing)).isEqualTo(stream.toString());
   }
 
@@ -99,16 +98,15 @@ class SegmentMergerTest {
   void aRestoreFetchesSegmentsInParallel() throws IOException {
     CountDownLatch overlapping = new CountDownLatch(ParallelRequests.MAX_FOR_RESTORE);
     BackupStorage slow =
-        storage.observedBy(
-            (operation, _, _) -> {
-              if (operation.equals("get")) {
-                overlapping.countDown();
-                await()
-                    .atMost(Duration.ofMinutes(1))
-                    .pollDelay(Duration.ZERO)
-                    .until(() -> overlapping.getCount() == 0);
-              }
-            });
+        storage.observedBy((operation, _, _) -> {
+          if (operation.equals("get")) {
+            overlapping.countDown();
+            await()
+                .atMost(Duration.ofMinutes(1))
+                .pollDelay(Duration.ZERO)
+                .until(() -> overlapping.getCount() == 0);
+          }
+        });
     assertThat(copy(slow)).isEqualTo(stream.toString());
   }
 

@@ -149,11 +149,10 @@ class BackupJobTest {
     AtomicInteger probes = new AtomicInteger();
     BackupStorage down =
         new MapStorage()
-            .observedBy(
-                (_, _, _) -> {
-                  probes.incrementAndGet();
-                  throw new IOException("down");
-                });
+            .observedBy((_, _, _) -> {
+              probes.incrementAndGet();
+              throw new IOException("down");
+            });
     Duration hour = Duration.ofHours(1);
     BackupSettings settings =
         new BackupSettings("/archive", hour, hour, hour, true, Duration.ofSeconds(2));

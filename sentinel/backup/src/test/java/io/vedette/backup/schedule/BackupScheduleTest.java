@@ -203,10 +203,9 @@ class BackupScheduleTest {
     assertThat(
             Stream.of("a 1", "a 1", " 0", "a 1", "b 1", "b 2", "b 0", "b 1")
                 .map(report -> report.split(" "))
-                .map(
-                    report ->
-                        BackupStatus.parse(
-                            "backup_sentinel:" + report[0] + "\nbackup_archive_gaps:" + report[1]))
+                .map(report ->
+                    BackupStatus.parse(
+                        "backup_sentinel:" + report[0] + "\nbackup_archive_gaps:" + report[1]))
                 .map(status -> gaps.update(status).archiveGaps()))
         .containsExactly(1L, 1L, 1L, 1L, 2L, 3L, 3L, 4L);
   }

@@ -170,14 +170,8 @@ class BackupSimulationTest {
 
     private List<Long> listedCuts(StoredArchive archive, long afterMs) {
       return archive.catalog().ranges().stream()
-          .flatMap(
-              range ->
-                  sim
-                      .database
-                      .cuts
-                      .subMap(range.fromMs(), true, range.toMs(), true)
-                      .keySet()
-                      .stream())
+          .flatMap(range ->
+              sim.database.cuts.subMap(range.fromMs(), true, range.toMs(), true).keySet().stream())
           .filter(timeMs -> timeMs > afterMs)
           .toList();
     }

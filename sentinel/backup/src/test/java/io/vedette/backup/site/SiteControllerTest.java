@@ -48,13 +48,12 @@ class SiteControllerTest {
   private SiteController newController() {
     return new SiteController(
         cluster,
-        storage.observedBy(
-            (_, _, _) -> {
-              onStorageRequest.run();
-              if (isStorageDown) {
-                throw new IOException("down");
-              }
-            }),
+        storage.observedBy((_, _, _) -> {
+          onStorageRequest.run();
+          if (isStorageDown) {
+            throw new IOException("down");
+          }
+        }),
         _ -> {});
   }
 

@@ -55,13 +55,12 @@ class DeadlineStorageTest {
   void eachPageOfAListingHasItsOwnTimeout() throws IOException {
     BackupStorage paged =
         new MapStorage()
-            .observedBy(
-                (_, _, _) -> {
-                  for (int page = 0; page < 250; page++) {
-                    LockSupport.parkNanos(10_000_000);
-                    DeadlineStorage.restartTimeout();
-                  }
-                });
+            .observedBy((_, _, _) -> {
+              for (int page = 0; page < 250; page++) {
+                LockSupport.parkNanos(10_000_000);
+                DeadlineStorage.restartTimeout();
+              }
+            });
     assertThat(new DeadlineStorage(paged, 2_000, () -> true).list()).isEmpty();
   }
 }

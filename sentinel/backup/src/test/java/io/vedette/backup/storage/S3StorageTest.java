@@ -124,29 +124,27 @@ class S3StorageTest {
             + "<Contents><Key>db/</Key></Contents><Contents><Key>db/z</Key><Size>7</Size></Contents></R>";
     String second = "<R><CommonPrefixes><Prefix>db/dir/</Prefix></CommonPrefixes></R>";
     BackupStorage storage =
-        storage(
-            exchange -> {
-              String query = exchange.getRequestURI().getRawQuery();
-              reply(exchange, 200, query.contains("continuation-token=a%2Bb") ? second : first);
-            });
+        storage(exchange -> {
+          String query = exchange.getRequestURI().getRawQuery();
+          reply(exchange, 200, query.contains("continuation-token=a%2Bb") ? second : first);
+        });
     assertThat(storage.sizes()).containsExactly(Map.entry("dir/", 0L), Map.entry("z", 7L));
   }
 
   @Test
   void aDownloadResumesAfterALostConnection() throws IOException {
     BackupStorage storage =
-        storage(
-            exchange -> {
-              exchange.getResponseHeaders().add("ETag", "\"1\"");
-              if ("bytes=3-".equals(exchange.getRequestHeaders().getFirst("Range"))) {
-                reply(exchange, 206, "def");
-                return;
-              }
-              exchange.sendResponseHeaders(200, 6);
-              exchange.getResponseBody().write(new byte[] {'a', 'b', 'c'});
-              exchange.getResponseBody().flush();
-              throw new IOException("closes the connection");
-            });
+        storage(exchange -> {
+          exchange.getResponseHeaders().add("ETag", "\"1\"");
+          if ("bytes=3-".equals(exchange.getRequestHeaders().getFirst("Range"))) {
+            reply(exchange, 206, "def");
+            return;
+          }
+          exchange.sendResponseHeaders(200, 6);
+          exchange.getResponseBody().write(new byte[] {'a', 'b', 'c'});
+          exchange.getResponseBody().flush();
+          throw new IOException("closes the connection");
+        });
     assertThat(storage.read("file")).asString(StandardCharsets.US_ASCII).isEqualTo("abcdef");
   }
 
@@ -168,21 +166,20 @@ class S3StorageTest {
   void aRestoreWaitsOutAnOutageInTheMiddleOfADownload() throws IOException {
     List<String> log = new ArrayList<>();
     BackupStorage storage =
-        storage(
-            exchange -> {
-              exchange.getResponseHeaders().add("ETag", "\"1\"");
-              if (requests.size() == 1) {
-                exchange.sendResponseHeaders(200, 6);
-                exchange.getResponseBody().write(new byte[] {'a', 'b', 'c'});
-                exchange.getResponseBody().flush();
-                throw new IOException("closes the connection");
-              }
-              boolean isBusy = requests.size() <= S3Bucket.SHORT_ATTEMPTS;
-              reply(
-                  exchange,
-                  isBusy ? 503 : 206,
-                  isBusy ? "<Error><Code>SlowDown</Code></Error>" : "def");
-            });
+        storage(exchange -> {
+          exchange.getResponseHeaders().add("ETag", "\"1\"");
+          if (requests.size() == 1) {
+            exchange.sendResponseHeaders(200, 6);
+            exchange.getResponseBody().write(new byte[] {'a', 'b', 'c'});
+            exchange.getResponseBody().flush();
+            throw new IOException("closes the connection");
+          }
+          boolean isBusy = requests.size() <= S3Bucket.SHORT_ATTEMPTS;
+          reply(
+              exchange,
+              isBusy ? 503 : 206,
+              isBusy ? "<Error><Code>SlowDown</Code></Error>" : "def");
+        });
     assertThat(storage.withLongRetries(log::add).read("file"))
         .asString(StandardCharsets.US_ASCII)
         .isEqualTo("abcdef");
@@ -193,14 +190,13 @@ class S3StorageTest {
   @CsvSource({"409, OperationAborted", "400, Throttling"})
   void aConflictAndThrottlingAreRetried(int status, String code) throws IOException {
     BackupStorage storage =
-        storage(
-            exchange -> {
-              if (requests.size() == 1) {
-                reply(exchange, status, "<Error><Code>" + code + "</Code></Error>");
-              } else {
-                reply(exchange, 200, "");
-              }
-            });
+        storage(exchange -> {
+          if (requests.size() == 1) {
+            reply(exchange, status, "<Error><Code>" + code + "</Code></Error>");
+          } else {
+            reply(exchange, 200, "");
+          }
+        });
     storage.write("file", new byte[1]);
     assertThat(requests).hasSize(2);
   }
@@ -235,25 +231,24 @@ class S3StorageTest {
             + String.format(Locale.ROOT, upload, "idle", initiated);
     List<String> aborted = new CopyOnWriteArrayList<>();
     BackupStorage storage =
-        storage(
-            exchange -> {
-              String key = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
-              String part = "<Part><LastModified>%s</LastModified></Part>";
-              String body =
-                  switch (exchange.getRequestMethod() + " " + key) {
-                    case "POST own" -> "<UploadId>own</UploadId>";
-                    case "GET ", "GET bucket" -> uploads;
-                    case "GET active" ->
-                        String.format(Locale.ROOT, part, old)
-                            + String.format(Locale.ROOT, part, Instant.now());
-                    case "GET own", "GET idle" -> String.format(Locale.ROOT, part, old);
-                    default -> "";
-                  };
-              if (exchange.getRequestMethod().equals("DELETE")) {
-                aborted.add(key);
-              }
-              reply(exchange, 200, "<R>" + body + "</R>");
-            });
+        storage(exchange -> {
+          String key = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
+          String part = "<Part><LastModified>%s</LastModified></Part>";
+          String body =
+              switch (exchange.getRequestMethod() + " " + key) {
+                case "POST own" -> "<UploadId>own</UploadId>";
+                case "GET ", "GET bucket" -> uploads;
+                case "GET active" ->
+                    String.format(Locale.ROOT, part, old)
+                        + String.format(Locale.ROOT, part, Instant.now());
+                case "GET own", "GET idle" -> String.format(Locale.ROOT, part, old);
+                default -> "";
+              };
+          if (exchange.getRequestMethod().equals("DELETE")) {
+            aborted.add(key);
+          }
+          reply(exchange, 200, "<R>" + body + "</R>");
+        });
     try (BackupStorage.Upload own = storage.create("own")) {
       own.write(new byte[(int) S3Upload.MIN_PART_BYTES + 1]);
       storage.discardUploads(_ -> true, Instant.parse(old).toEpochMilli() + 1);
@@ -263,34 +258,29 @@ class S3StorageTest {
 
   @Test
   void aReplyThatKeepsArrivingDoesNotTimeOut() throws IOException {
-    storage(
-        exchange -> {
-          exchange.sendResponseHeaders(200, 0);
-          for (int i = 0; i < 45; i++) {
-            exchange.getResponseBody().write(' ');
-            exchange.getResponseBody().flush();
-            LockSupport.parkNanos(20_000_000);
-          }
-          exchange.getResponseBody().write("<R></R>".getBytes(StandardCharsets.US_ASCII));
-          exchange.close();
-        });
+    storage(exchange -> {
+      exchange.sendResponseHeaders(200, 0);
+      for (int i = 0; i < 45; i++) {
+        exchange.getResponseBody().write(' ');
+        exchange.getResponseBody().flush();
+        LockSupport.parkNanos(20_000_000);
+      }
+      exchange.getResponseBody().write("<R></R>".getBytes(StandardCharsets.US_ASCII));
+      exchange.close();
+    });
     assertThat(storageAt(server.getAddress().getPort(), 400).list()).isEmpty();
   }
 
   @Test
   void aMultipartUploadWaitsOutAnOutage() throws IOException {
     BackupStorage storage =
-        storage(
-            exchange -> {
-              boolean isBusy =
-                  requests.size() > 1 && requests.size() <= 1 + S3Bucket.SHORT_ATTEMPTS;
-              reply(
-                  exchange,
-                  isBusy ? 503 : 200,
-                  isBusy
-                      ? "<Error><Code>SlowDown</Code></Error>"
-                      : "<R><UploadId>1</UploadId></R>");
-            });
+        storage(exchange -> {
+          boolean isBusy = requests.size() > 1 && requests.size() <= 1 + S3Bucket.SHORT_ATTEMPTS;
+          reply(
+              exchange,
+              isBusy ? 503 : 200,
+              isBusy ? "<Error><Code>SlowDown</Code></Error>" : "<R><UploadId>1</UploadId></R>");
+        });
     storage.write("file", new byte[(int) S3Upload.MIN_PART_BYTES + 1]);
     assertThat(requests).filteredOn("PUT 5242880"::equals).hasSize(S3Bucket.SHORT_ATTEMPTS + 1);
     assertThat(requests).doesNotContain("DELETE 0");
@@ -304,15 +294,14 @@ class S3StorageTest {
     String listing =
         "<R><Contents><Key>db/file</Key><Size>" + (isStored ? bytes : 1) + "</Size></Contents></R>";
     BackupStorage storage =
-        storage(
-            exchange -> {
-              switch (requests.size()) {
-                case 1, 2, 3 -> reply(exchange, 200, "<R><UploadId>1</UploadId></R>");
-                case 4 -> throw new IOException("closes the connection");
-                case 5 -> reply(exchange, 404, "<Error><Code>NoSuchUpload</Code></Error>");
-                default -> reply(exchange, 200, listing);
-              }
-            });
+        storage(exchange -> {
+          switch (requests.size()) {
+            case 1, 2, 3 -> reply(exchange, 200, "<R><UploadId>1</UploadId></R>");
+            case 4 -> throw new IOException("closes the connection");
+            case 5 -> reply(exchange, 404, "<Error><Code>NoSuchUpload</Code></Error>");
+            default -> reply(exchange, 200, listing);
+          }
+        });
     Throwable failure = catchThrowable(() -> storage.write("file", new byte[bytes]));
     assertThat(failure == null).as("the upload succeeds: %s", failure).isEqualTo(isStored);
   }
@@ -382,12 +371,11 @@ class S3StorageTest {
 
   @Test
   void aStalledSmallRequestIsRetriedEarly() throws IOException {
-    storage(
-        exchange -> {
-          if (requests.size() > 1) {
-            reply(exchange, 200, "");
-          }
-        });
+    storage(exchange -> {
+      if (requests.size() > 1) {
+        reply(exchange, 200, "");
+      }
+    });
     long startNs = System.nanoTime();
     storageAt(server.getAddress().getPort(), new S3Transport.Timeouts(500, 60_000))
         .write("file", new byte[1]);
@@ -397,11 +385,10 @@ class S3StorageTest {
   @Test
   void aSlowServerRaisesTheTimeoutOfFirstAttempts() throws IOException {
     AtomicLong delayMs = new AtomicLong(600);
-    storage(
-        exchange -> {
-          LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(delayMs.get()));
-          reply(exchange, 200, "");
-        });
+    storage(exchange -> {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(delayMs.get()));
+      reply(exchange, 200, "");
+    });
     BackupStorage storage =
         storageAt(server.getAddress().getPort(), new S3Transport.Timeouts(50, 60_000));
     storage.write("file", new byte[1]);

@@ -41,10 +41,9 @@ final class HelloVerifier {
   void confirmMaster(Endpoint claimed, PeerSentinel sender, Consumer<Endpoint> confirmed) {
     Optional<Endpoint> reported =
         master.servers().stream()
-            .flatMap(
-                server ->
-                    Stream.concat(
-                        Stream.ofNullable(server.info.master()), server.info.replicas().stream()))
+            .flatMap(server ->
+                Stream.concat(
+                    Stream.ofNullable(server.info.master()), server.info.replicas().stream()))
             .filter(endpoint -> context.names.areSame(endpoint, claimed))
             .findFirst();
     if (reported.isPresent()) {

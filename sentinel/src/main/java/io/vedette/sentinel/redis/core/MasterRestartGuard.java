@@ -117,9 +117,8 @@ final class MasterRestartGuard {
     return restartedRunId.equals(master.server.runId())
         && !master.server.info.isLoading()
         && master.replicas.values().stream()
-            .allMatch(
-                replica ->
-                    !master.isBehind(replica)
-                        && (replica.hasInfoSince(restartedMs) || !replica.link.isOpen()));
+            .allMatch(replica ->
+                !master.isBehind(replica)
+                    && (replica.hasInfoSince(restartedMs) || !replica.link.isOpen()));
   }
 }

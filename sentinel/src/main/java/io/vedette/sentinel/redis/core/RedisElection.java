@@ -99,11 +99,10 @@ final class RedisElection {
   int countDownVotes(MonitoredMaster master) {
     long others =
         master.peers.values().stream()
-            .filter(
-                peer ->
-                    peer.reportsMasterDown
-                        && context.nowMs - peer.reportedMs
-                            <= context.validMs(SentinelInterval.ASK_PERIOD))
+            .filter(peer ->
+                peer.reportsMasterDown
+                    && context.nowMs - peer.reportedMs
+                        <= context.validMs(SentinelInterval.ASK_PERIOD))
             .count();
     return 1 + (int) others;
   }

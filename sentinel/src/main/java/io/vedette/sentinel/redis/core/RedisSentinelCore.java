@@ -128,13 +128,12 @@ public final class RedisSentinelCore {
     at(nowMs);
     Hello.parse(text)
         .filter(hello -> !hello.runId().equals(context.id))
-        .ifPresent(
-            hello -> {
-              MasterMonitor masterMonitor = masterMonitors.get(hello.name());
-              if (masterMonitor != null) {
-                masterMonitor.onHello(hello);
-              }
-            });
+        .ifPresent(hello -> {
+          MasterMonitor masterMonitor = masterMonitors.get(hello.name());
+          if (masterMonitor != null) {
+            masterMonitor.onHello(hello);
+          }
+        });
   }
 
   /**

@@ -110,11 +110,10 @@ final class RedisSentinelReplies {
 
   static void state(Map<String, String> fields, ReplyBuffer out) {
     out.map(fields.size());
-    fields.forEach(
-        (field, value) -> {
-          bulk(field, out);
-          bulk(value, out);
-        });
+    fields.forEach((field, value) -> {
+      bulk(field, out);
+      bulk(value, out);
+    });
   }
 
   private static void states(Collection<Map<String, String>> states, ReplyBuffer out) {

@@ -189,10 +189,8 @@ final class ReplicaReconfiguration {
     long others =
         master.peers.values().stream()
             .filter(peer -> peer.configEpoch == master.configEpoch)
-            .filter(
-                peer ->
-                    context.nowMs - peer.helloMs
-                        <= context.validMs(SentinelInterval.PUBLISH_PERIOD))
+            .filter(peer ->
+                context.nowMs - peer.helloMs <= context.validMs(SentinelInterval.PUBLISH_PERIOD))
             .count();
     return others + 1 > master.sentinels() / 2;
   }

@@ -163,12 +163,11 @@ final class StateReader {
     masterMonitor.master.leaderEpoch = draft.leaderEpoch;
     sentinelCore.context.epoch = Math.max(sentinelCore.context.epoch, draft.configEpoch);
     draft.replicas.forEach(masterMonitor::addReplica);
-    draft.sentinels.forEach(
-        (runId, endpoint) -> {
-          if (!runId.equals(sentinelCore.context.id)
-              && sentinelCore.context.settings.allowedPeers().allows(endpoint)) {
-            masterMonitor.addPeer(runId, endpoint);
-          }
-        });
+    draft.sentinels.forEach((runId, endpoint) -> {
+      if (!runId.equals(sentinelCore.context.id)
+          && sentinelCore.context.settings.allowedPeers().allows(endpoint)) {
+        masterMonitor.addPeer(runId, endpoint);
+      }
+    });
   }
 }

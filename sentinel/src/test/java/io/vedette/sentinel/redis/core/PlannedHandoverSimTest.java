@@ -101,17 +101,16 @@ class PlannedHandoverSimTest {
 
   @Test
   void losesNothingWheneverTheSentinelDies() {
-    interruptAtAnyStep(
-        () -> {
-          leader.isCutOff = true;
-          leader.restart();
-          world.after(
-              1_500,
-              () -> {
-                leader.isCutOff = false;
-                leader.restart();
-              });
-        });
+    interruptAtAnyStep(() -> {
+      leader.isCutOff = true;
+      leader.restart();
+      world.after(
+          1_500,
+          () -> {
+            leader.isCutOff = false;
+            leader.restart();
+          });
+    });
   }
 
   @Test

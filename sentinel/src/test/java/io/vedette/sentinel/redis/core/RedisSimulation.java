@@ -494,10 +494,8 @@ final class RedisSimulation {
             return;
           }
           byte[] reply = reply(command.words());
-          deliver(
-              () ->
-                  owner.watch.onReply(
-                      order.link(), ReplyDecoder.parse(reply, 0, reply.length), nowMs));
+          deliver(() ->
+              owner.watch.onReply(order.link(), ReplyDecoder.parse(reply, 0, reply.length), nowMs));
         }
         received.remove();
       }
@@ -562,11 +560,10 @@ final class RedisSimulation {
   private void tick() {
     sentinels
         .values()
-        .forEach(
-            each -> {
-              each.watch.tick(nowMs);
-              each.obey();
-            });
+        .forEach(each -> {
+          each.watch.tick(nowMs);
+          each.obey();
+        });
     after(TICK_MS, this::tick);
   }
 
@@ -649,11 +646,10 @@ final class RedisSimulation {
     StringBuilder text = new StringBuilder();
     sentinels
         .values()
-        .forEach(
-            each -> {
-              text.append("\n").append(each.port).append(" ").append(each.id).append("\n  ");
-              text.append(String.join("\n  ", each.events));
-            });
+        .forEach(each -> {
+          text.append("\n").append(each.port).append(" ").append(each.id).append("\n  ");
+          text.append(String.join("\n  ", each.events));
+        });
     return text.toString();
   }
 }

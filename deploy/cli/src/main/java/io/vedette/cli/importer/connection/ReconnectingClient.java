@@ -129,13 +129,12 @@ public final class ReconnectingClient implements CommandChannel, AutoCloseable {
     Map<Integer, Long> counts = new TreeMap<>();
     call("INFO", "keyspace")
         .infoFields()
-        .forEach(
-            (name, text) -> {
-              if (name.matches("db\\d+") && text.startsWith("keys=")) {
-                String count = text.substring("keys=".length()).split(",", 2)[0];
-                counts.put(Integer.parseInt(name.substring(2)), Long.parseLong(count));
-              }
-            });
+        .forEach((name, text) -> {
+          if (name.matches("db\\d+") && text.startsWith("keys=")) {
+            String count = text.substring("keys=".length()).split(",", 2)[0];
+            counts.put(Integer.parseInt(name.substring(2)), Long.parseLong(count));
+          }
+        });
     if (counts.isEmpty()) {
       // Some managed services and proxies omit the section, so this does not mean "no keys".
       Reply size = require("DBSIZE");

@@ -40,12 +40,11 @@ public final class ExpiryPause implements AutoCloseable {
     if (!renew()) {
       return false;
     }
-    Thread.startVirtualThread(
-        () -> {
-          while (update(isLagging.getAsBoolean())) {
-            PollSleep.ms(POLL_MS);
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      while (update(isLagging.getAsBoolean())) {
+        PollSleep.ms(POLL_MS);
+      }
+    });
     return true;
   }
 

@@ -347,10 +347,9 @@ public final class Cutover {
     for (Master master : originals.keySet()) {
       originals
           .get(master)
-          .forEach(
-              (name, value) ->
-                  commands.add(
-                      "CONFIG SET " + name + " " + beforeImports(value) + " on " + master.address));
+          .forEach((name, value) ->
+              commands.add(
+                  "CONFIG SET " + name + " " + beforeImports(value) + " on " + master.address));
     }
     if (!roles.isEmpty()) {
       commands.add("then CONFIG REWRITE on each server if the sentinels have failed over");

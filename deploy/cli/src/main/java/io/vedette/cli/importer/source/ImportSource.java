@@ -57,9 +57,8 @@ public record ImportSource(List<SourceMaster> masters) implements AutoCloseable 
     }
     return new ImportSource(
         (slots.isEmpty() ? Stream.of(address) : slots.keySet().stream())
-            .map(
-                master ->
-                    new SourceMaster(connect.apply(master), slots.get(master), slots.size() <= 1))
+            .map(master ->
+                new SourceMaster(connect.apply(master), slots.get(master), slots.size() <= 1))
             .toList());
   }
 

@@ -76,15 +76,13 @@ final class PayloadElements {
               member ->
                   out.sortedSetMember(Latin1.text(member), set.score(member, 0, member.length)));
       case SetValue set ->
-          set.whileTrue(
-              (bytes, offset, length) -> {
-                out.setMember(Latin1.text(bytes, offset, length));
-                return true;
-              });
+          set.whileTrue((bytes, offset, length) -> {
+            out.setMember(Latin1.text(bytes, offset, length));
+            return true;
+          });
       case HashValue hash ->
-          hash.forEachField(
-              (field, value, expireAtMs) ->
-                  out.hashField(Latin1.text(field), Latin1.text(value), expireAtMs));
+          hash.forEachField((field, value, expireAtMs) ->
+              out.hashField(Latin1.text(field), Latin1.text(value), expireAtMs));
       case StreamValue stream -> {
         // Re-encoding the stream fills in the counters that older formats lack.
         StreamParts parts = new StreamParts(new StreamRebuild(out));

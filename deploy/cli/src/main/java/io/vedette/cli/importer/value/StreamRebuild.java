@@ -157,19 +157,18 @@ final class StreamRebuild {
     for (String consumer : group.consumers) {
       out.command("XGROUP", "CREATECONSUMER", key, group.name, consumer);
     }
-    group.pending.forEach(
-        (id, delivery) -> {
-          String owner = group.owners.get(id);
-          String time = Long.toString(delivery.timeMs);
-          List<String> command =
-              new ArrayList<>(
-                  owner == null
-                      ? List.of("XNACK", key, group.name, "FAIL", "IDS", "1", text(id))
-                      : List.of(
-                          "XCLAIM", key, group.name, owner, "0", text(id), "JUSTID", "TIME", time));
-          command.addAll(List.of("RETRYCOUNT", Long.toString(delivery.count), "FORCE"));
-          out.command(command);
-        });
+    group.pending.forEach((id, delivery) -> {
+      String owner = group.owners.get(id);
+      String time = Long.toString(delivery.timeMs);
+      List<String> command =
+          new ArrayList<>(
+              owner == null
+                  ? List.of("XNACK", key, group.name, "FAIL", "IDS", "1", text(id))
+                  : List.of(
+                      "XCLAIM", key, group.name, owner, "0", text(id), "JUSTID", "TIME", time));
+      command.addAll(List.of("RETRYCOUNT", Long.toString(delivery.count), "FORCE"));
+      out.command(command);
+    });
   }
 
   static Id parseId(String text) {

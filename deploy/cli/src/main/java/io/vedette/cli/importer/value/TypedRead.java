@@ -52,10 +52,9 @@ final class TypedRead {
       case "zset" ->
           reply
               .fields()
-              .forEach(
-                  (member, score) ->
-                      out.sortedSetMember(
-                          member, Double.parseDouble(score.text().replace("inf", "Infinity"))));
+              .forEach((member, score) ->
+                  out.sortedSetMember(
+                      member, Double.parseDouble(score.text().replace("inf", "Infinity"))));
       case "hash" -> hash(server, database, reply.fields(), out);
       default -> stream(reply.fields(), new StreamRebuild(out));
     }

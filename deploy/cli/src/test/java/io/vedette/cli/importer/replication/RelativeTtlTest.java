@@ -28,11 +28,10 @@ class RelativeTtlTest {
             "SETEX k 10 v", "PSETEX k 7000 v",
             "EXPIRE k 2", "PEXPIRE k 1",
             "RESTORE k 4000 p REPLACE", "RESTORE k 1000 p REPLACE")
-        .forEach(
-            (command, expected) -> {
-              assertThat(adjusted(command, OptionalLong.of(3_000))).isEqualTo(expected);
-              assertThat(adjusted(command, OptionalLong.empty())).isNull();
-            });
+        .forEach((command, expected) -> {
+          assertThat(adjusted(command, OptionalLong.of(3_000))).isEqualTo(expected);
+          assertThat(adjusted(command, OptionalLong.empty())).isNull();
+        });
   }
 
   @Test

@@ -30,21 +30,19 @@ public final class SnapshotFileAccess implements SnapshotFile {
 
   @Override
   public void write(RdbDraft draft) {
-    submit(
-        () -> {
-          writer.write(draft);
-          shard.accept(new SnapshotFileEvent.Written(number, draft));
-        });
+    submit(() -> {
+      writer.write(draft);
+      shard.accept(new SnapshotFileEvent.Written(number, draft));
+    });
   }
 
   @Override
   public void end() {
-    submit(
-        () -> {
-          long bytes = writer.finish();
-          hasEnded = true;
-          shard.accept(new SnapshotFileEvent.Completed(number, bytes));
-        });
+    submit(() -> {
+      long bytes = writer.finish();
+      hasEnded = true;
+      shard.accept(new SnapshotFileEvent.Completed(number, bytes));
+    });
   }
 
   @Override
@@ -53,17 +51,16 @@ public final class SnapshotFileAccess implements SnapshotFile {
   }
 
   private void submit(DiskStep step) {
-    disk.execute(
-        () -> {
-          try {
-            if (!hasEnded) {
-              step.run();
-            }
-          } catch (IOException e) {
-            discard();
-            shard.accept(new SnapshotFileEvent.Failed(number, e.getMessage()));
-          }
-        });
+    disk.execute(() -> {
+      try {
+        if (!hasEnded) {
+          step.run();
+        }
+      } catch (IOException e) {
+        discard();
+        shard.accept(new SnapshotFileEvent.Failed(number, e.getMessage()));
+      }
+    });
   }
 
   private void discard() {

@@ -133,12 +133,11 @@ final class FaultyRelay implements AutoCloseable {
     for (Map.Entry<String, String> replacement : replacements.entrySet()) {
       result = result.replace(replacement.getKey(), replacement.getValue());
     }
-    gates.forEach(
-        (text, condition) -> {
-          if (data.contains(text) && !condition.getAsBoolean()) {
-            await().atMost(WAIT_TIMEOUT).until(condition::getAsBoolean);
-          }
-        });
+    gates.forEach((text, condition) -> {
+      if (data.contains(text) && !condition.getAsBoolean()) {
+        await().atMost(WAIT_TIMEOUT).until(condition::getAsBoolean);
+      }
+    });
     return result;
   }
 

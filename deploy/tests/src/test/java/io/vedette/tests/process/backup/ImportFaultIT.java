@@ -216,7 +216,8 @@ class ImportFaultIT {
             redis.call('rpush', 'list', x) redis.call('sadd', 'set', x)
             redis.call('hset', 'hash', i, x) redis.call('zadd', 'zset', i / 7, x)
             redis.call('xadd', 'stream', i, 'field' .. i % 3, x)
-          end""",
+          end\
+          """,
           "0");
       for (String command :
           List.of(

@@ -209,11 +209,10 @@ class ImportIT {
       first.require("CLUSTER", "MEET", "127.0.0.1", Integer.toString(other.address().port()));
       await()
           .atMost(WAIT_TIMEOUT)
-          .until(
-              () ->
-                  first.call("CLUSTER", "SLOTS").items().size() == 2
-                      && first.call("CLUSTER", "INFO").text().contains("cluster_state:ok")
-                      && second.call("CLUSTER", "INFO").text().contains("cluster_state:ok"));
+          .until(() ->
+              first.call("CLUSTER", "SLOTS").items().size() == 2
+                  && first.call("CLUSTER", "INFO").text().contains("cluster_state:ok")
+                  && second.call("CLUSTER", "INFO").text().contains("cluster_state:ok"));
       int written = 0;
       for (int i = 0; i < 100; i++) {
         Reply reply = first.call("SET", "k" + i, "v" + i);

@@ -125,10 +125,8 @@ class StandbyIT {
     // The masters can follow the archive before their replicas are in sync.
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(run("status", "--dir=" + eastDir))
-                    .containsPattern("site +standby, lag"));
+        .untilAsserted(() ->
+            assertThat(run("status", "--dir=" + eastDir)).containsPattern("site +standby, lag"));
   }
 
   private void promoteBesideTheRunningPrimary() throws IOException {

@@ -73,12 +73,11 @@ class ClientDisconnectIT {
     }
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () -> {
-              assertThat(call(address, "GET", "single").text()).isEqualTo("" + CLIENTS);
-              assertThat(call(address, "GET", "pipelined").text()).isEqualTo("" + PIPELINED);
-              assertThat(call(address, "GET", "muted").text()).isEqualTo("" + COMMANDS);
-            });
+        .untilAsserted(() -> {
+          assertThat(call(address, "GET", "single").text()).isEqualTo("" + CLIENTS);
+          assertThat(call(address, "GET", "pipelined").text()).isEqualTo("" + PIPELINED);
+          assertThat(call(address, "GET", "muted").text()).isEqualTo("" + COMMANDS);
+        });
   }
 
   @ParameterizedTest

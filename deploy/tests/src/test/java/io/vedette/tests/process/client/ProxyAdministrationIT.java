@@ -105,13 +105,12 @@ class ProxyAdministrationIT {
     // A sentinel gets the proxy's entries together, so the last one proves that it has all.
     await()
         .atMost(WAIT_TIMEOUT)
-        .until(
-            () ->
-                Servers.call(cluster.sentinels().getFirst(), "SENTINEL", "SETTINGS")
-                            .fields()
-                            .get("slowlog-max-len")
-                        instanceof Reply value
-                    && value.is("900"));
+        .until(() ->
+            Servers.call(cluster.sentinels().getFirst(), "SENTINEL", "SETTINGS")
+                        .fields()
+                        .get("slowlog-max-len")
+                    instanceof Reply value
+                && value.is("900"));
     cluster.restart(List.of("proxy-1"));
     try (RespClient client = cluster.connect()) {
       await()
@@ -125,14 +124,13 @@ class ProxyAdministrationIT {
       }
       await()
           .atMost(WAIT_TIMEOUT)
-          .untilAsserted(
-              () -> {
-                assertThat(overrides(client)).doesNotContainAnyElementsOf(names);
-                assertThat(setting(cluster.proxy(), "timeout")).isEqualTo("0");
-                for (Address copy : cluster.copies()) {
-                  assertThat(setting(copy, "slowlog-max-len")).isEqualTo("128");
-                }
-              });
+          .untilAsserted(() -> {
+            assertThat(overrides(client)).doesNotContainAnyElementsOf(names);
+            assertThat(setting(cluster.proxy(), "timeout")).isEqualTo("0");
+            for (Address copy : cluster.copies()) {
+              assertThat(setting(copy, "slowlog-max-len")).isEqualTo("128");
+            }
+          });
     }
   }
 
@@ -165,10 +163,9 @@ class ProxyAdministrationIT {
     }
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(Servers.call(sentinel, "CONFIG", "OVERRIDES").fields())
-                    .containsKeys("timeout", "busy-reply-threshold"));
+        .untilAsserted(() ->
+            assertThat(Servers.call(sentinel, "CONFIG", "OVERRIDES").fields())
+                .containsKeys("timeout", "busy-reply-threshold"));
     for (String name : configured.keySet()) {
       assertThat(Servers.call(sentinel, "CONFIG", "UNSET", name).text()).isEqualTo("OK");
       await()

@@ -128,15 +128,14 @@ class PubSubIT {
     await()
         .atMost(WAIT_TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(
-            () -> {
-              try (RespClient subscriber = cluster.connect()) {
-                subscriber.call("SUBSCRIBE", "b");
-                subscriber.setReadTimeoutMs(SILENCE_MS);
-                publisher.require("PUBLISH", "b", message);
-                return words(subscriber.read()).equals(List.of("message", "b", message));
-              }
-            });
+        .until(() -> {
+          try (RespClient subscriber = cluster.connect()) {
+            subscriber.call("SUBSCRIBE", "b");
+            subscriber.setReadTimeoutMs(SILENCE_MS);
+            publisher.require("PUBLISH", "b", message);
+            return words(subscriber.read()).equals(List.of("message", "b", message));
+          }
+        });
   }
 
   /** Returns a connection to the shard's master, once it accepts PUBLISH. */
@@ -144,12 +143,11 @@ class PubSubIT {
     await()
         .atMost(WAIT_TIMEOUT)
         .ignoreExceptions()
-        .until(
-            () -> {
-              try (RespClient direct = master(cluster, shard)) {
-                return !(direct.call("PUBLISH", "none", "m") instanceof Reply.Failure);
-              }
-            });
+        .until(() -> {
+          try (RespClient direct = master(cluster, shard)) {
+            return !(direct.call("PUBLISH", "none", "m") instanceof Reply.Failure);
+          }
+        });
     return master(cluster, shard);
   }
 

@@ -182,16 +182,15 @@ final class TransactionHistory {
     }
     Set<Version> there = new HashSet<>();
     Set<String> gapless = new HashSet<>();
-    last.seen.forEach(
-        (key, value) -> {
-          Version version = new Version(key, NOTHING);
-          while (there.add(version) && heirs.containsKey(version)) {
-            version = new Version(key, all.get(heirs.get(version)).written.get(key));
-          }
-          if (there.contains(new Version(key, value))) {
-            gapless.add(key);
-          }
-        });
+    last.seen.forEach((key, value) -> {
+      Version version = new Version(key, NOTHING);
+      while (there.add(version) && heirs.containsKey(version)) {
+        version = new Version(key, all.get(heirs.get(version)).written.get(key));
+      }
+      if (there.contains(new Version(key, value))) {
+        gapless.add(key);
+      }
+    });
     for (Transaction one : all) {
       Set<Version> versions =
           one.written.entrySet().stream()

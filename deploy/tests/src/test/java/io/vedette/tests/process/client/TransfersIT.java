@@ -227,11 +227,10 @@ class TransfersIT {
     int exchanges = history.size();
     await()
         .atMost(WAIT_TIMEOUT)
-        .until(
-            () ->
-                transfers.get() > before + 200
-                    && sums.get() > seen + 50
-                    && history.size() > exchanges + 100);
+        .until(() ->
+            transfers.get() > before + 200
+                && sums.get() > seen + 50
+                && history.size() > exchanges + 100);
   }
 
   @Test

@@ -89,19 +89,17 @@ class DefaultClusterIT {
     assertThat(call("GET", "key").text()).isEqualTo("confirmed");
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(cluster.view().missing())
-                    .anyMatch(it -> it.contains("the disk of " + node.member().name() + " hangs")));
+        .untilAsserted(() ->
+            assertThat(cluster.view().missing())
+                .anyMatch(it -> it.contains("the disk of " + node.member().name() + " hangs")));
   }
 
   private static void awaitLog(Running process, String pattern) {
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(Files.readString(process.member().logFile(cluster.cluster().dir())))
-                    .containsPattern(pattern));
+        .untilAsserted(() ->
+            assertThat(Files.readString(process.member().logFile(cluster.cluster().dir())))
+                .containsPattern(pattern));
   }
 
   private static Reply call(String... command) throws IOException {

@@ -276,10 +276,10 @@ class LocalClusterIT {
   void cliFindsTheClusterAndKeepsBinaryArguments() {
     String script =
         """
-      export VEDETTE_BUILD=never
-      "$0" cli --dir "$1" set 'cli key' $'-\\xff'
-      echo 'getdel "cli key"' | "$0" cli --dir "$1" --no-raw
-      """;
+        export VEDETTE_BUILD=never
+        "$0" cli --dir "$1" set 'cli key' $'-\\xff'
+        echo 'getdel "cli key"' | "$0" cli --dir "$1" --no-raw
+        """;
     List<String> command =
         List.of(
             "bash",

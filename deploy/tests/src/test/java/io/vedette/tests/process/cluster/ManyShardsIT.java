@@ -71,16 +71,15 @@ class ManyShardsIT {
         await()
             .pollInterval(Duration.ofMillis(1))
             .atMost(WAIT_TIMEOUT)
-            .until(
-                () -> {
-                  String first = client.call("INCR", FIRST + "own").text();
-                  String third = client.call("INCR", THIRD + "own").text();
-                  assertThat(client.call("GET", FIRST + "own").text()).isEqualTo(first);
-                  assertThat(client.call("MGET", FIRST + "own", THIRD + "own").items())
-                      .containsExactly(new Reply.Text(first), new Reply.Text(third));
-                  String stats = client.call("INFO", "stats").text();
-                  return stats.lines().anyMatch(line -> line.matches("proxy_replica_reads:..+"));
-                });
+            .until(() -> {
+              String first = client.call("INCR", FIRST + "own").text();
+              String third = client.call("INCR", THIRD + "own").text();
+              assertThat(client.call("GET", FIRST + "own").text()).isEqualTo(first);
+              assertThat(client.call("MGET", FIRST + "own", THIRD + "own").items())
+                  .containsExactly(new Reply.Text(first), new Reply.Text(third));
+              String stats = client.call("INFO", "stats").text();
+              return stats.lines().anyMatch(line -> line.matches("proxy_replica_reads:..+"));
+            });
       } finally {
         client.require("CONFIG", "SET", "read-from-users", "");
       }

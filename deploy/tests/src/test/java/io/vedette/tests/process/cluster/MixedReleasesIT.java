@@ -126,20 +126,18 @@ class MixedReleasesIT {
     }
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () -> {
-              assertThat(sentinel(2).id().isAlive()).isFalse();
-              assertThat(log(sentinel)).content().contains("needs feature level 6");
-              assertThat(log(node)).content().contains("needs feature level 6");
-              assertThat(cluster.view().missing())
-                  .anyMatch(
-                      line ->
-                          line.startsWith(
-                              node.member().name()
-                                  + " runs release "
-                                  + EarlierRelease.VERSION
-                                  + ", which does not support"));
-            });
+        .untilAsserted(() -> {
+          assertThat(sentinel(2).id().isAlive()).isFalse();
+          assertThat(log(sentinel)).content().contains("needs feature level 6");
+          assertThat(log(node)).content().contains("needs feature level 6");
+          assertThat(cluster.view().missing())
+              .anyMatch(line ->
+                  line.startsWith(
+                      node.member().name()
+                          + " runs release "
+                          + EarlierRelease.VERSION
+                          + ", which does not support"));
+        });
     cluster.restart(sentinel, current);
     replace(node, current);
   }
@@ -193,13 +191,12 @@ class MixedReleasesIT {
   private void awaitRelease(String version) {
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () -> {
-              ClusterView view = cluster.view();
-              assertThat(view.inventory().processes())
-                  .map(process -> view.member(process).release())
-                  .containsOnly(version);
-            });
+        .untilAsserted(() -> {
+          ClusterView view = cluster.view();
+          assertThat(view.inventory().processes())
+              .map(process -> view.member(process).release())
+              .containsOnly(version);
+        });
   }
 
   private Running sentinel(int index) {
@@ -312,14 +309,13 @@ class MixedReleasesIT {
       await()
           .atMost(WAIT_TIMEOUT)
           .pollInterval(Duration.ofMillis(500))
-          .until(
-              () -> {
-                boolean isMixed = !cluster.nodeOfMaster(SHARDS - 1).equals(cluster.nodeOfMaster(0));
-                if (!isMixed) {
-                  sentinel.call("SENTINEL", "FAILOVER", "shard-" + (SHARDS - 1));
-                }
-                return isMixed;
-              });
+          .until(() -> {
+            boolean isMixed = !cluster.nodeOfMaster(SHARDS - 1).equals(cluster.nodeOfMaster(0));
+            if (!isMixed) {
+              sentinel.call("SENTINEL", "FAILOVER", "shard-" + (SHARDS - 1));
+            }
+            return isMixed;
+          });
     }
     cluster.awaitReady();
   }

@@ -80,19 +80,18 @@ class ReshardIT {
     ClusterView[] seen = new ClusterView[1];
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () -> {
-              seen[0] = ClusterView.look(cluster.state().inventory());
-              assertThat(seen[0].shards()).hasSize(count);
-              assertThat(seen[0].missing()).isEmpty();
-              // The next reshard goes to the first sentinel.
-              assertThat(
-                      Servers.call(cluster.sentinels().getFirst(), "SENTINEL", "TOPOLOGY")
-                          .fields()
-                          .get("moves")
-                          .items())
-                  .isEmpty();
-            });
+        .untilAsserted(() -> {
+          seen[0] = ClusterView.look(cluster.state().inventory());
+          assertThat(seen[0].shards()).hasSize(count);
+          assertThat(seen[0].missing()).isEmpty();
+          // The next reshard goes to the first sentinel.
+          assertThat(
+                  Servers.call(cluster.sentinels().getFirst(), "SENTINEL", "TOPOLOGY")
+                      .fields()
+                      .get("moves")
+                      .items())
+              .isEmpty();
+        });
     return seen[0];
   }
 

@@ -93,14 +93,13 @@ final class AlertRules {
       String end = after.containsKey(name) ? (after.get(name) + " ").repeat(minutes + 1) : "stale";
       input.add(Map.of("series", name + ",database=\"tested\"}", "values", (start + end).strip()));
     }
-    before.forEach(
-        (name, value) ->
-            input.add(
-                Map.of(
-                    "series",
-                    name.replace("instance=\"", "instance=\"other-") + ",database=\"other\"}",
-                    "values",
-                    (value + " ").repeat(minutes + 6).strip())));
+    before.forEach((name, value) ->
+        input.add(
+            Map.of(
+                "series",
+                name.replace("instance=\"", "instance=\"other-") + ",database=\"other\"}",
+                "values",
+                (value + " ").repeat(minutes + 6).strip())));
     // promtool cannot list alerts, but it prints the samples of an expression that should have
     // none.
     Map<String, Object> query =
@@ -132,12 +131,11 @@ final class AlertRules {
         ALERT
             .matcher(output.text())
             .results()
-            .map(
-                found ->
-                    new Alert(
-                        found.group(1),
-                        found.group().contains("severity=\"critical\""),
-                        found.group().contains("database=\"other\"")))
+            .map(found ->
+                new Alert(
+                    found.group(1),
+                    found.group().contains("severity=\"critical\""),
+                    found.group().contains("database=\"other\"")))
             .toList();
     assertThat(alerts.isEmpty()).as(output.text()).isEqualTo(output.status() == 0);
     return alerts;

@@ -388,12 +388,11 @@ class ClusterFaultIT {
     await()
         .atMost(WAIT_TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .untilAsserted(
-            () -> {
-              try (RespClient client = cluster.connect()) {
-                assertThat(client.call("SET", "written", value)).isEqualTo(new Reply.Text("OK"));
-                assertThat(client.call("GET", "written")).isEqualTo(new Reply.Text(value));
-              }
-            });
+        .untilAsserted(() -> {
+          try (RespClient client = cluster.connect()) {
+            assertThat(client.call("SET", "written", value)).isEqualTo(new Reply.Text("OK"));
+            assertThat(client.call("GET", "written")).isEqualTo(new Reply.Text(value));
+          }
+        });
   }
 }

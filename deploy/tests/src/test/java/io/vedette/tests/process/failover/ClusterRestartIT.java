@@ -55,17 +55,16 @@ class ClusterRestartIT {
     await()
         .atMost(WAIT_TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .untilAsserted(
-            () -> {
-              try (RespClient client = master()) {
-                for (String key : keys) {
-                  assertThat(client.call("SET", key, key)).isEqualTo(new Reply.Text("OK"));
-                }
-                List<Reply> counts = client.call("WAITAOF", "1", "1", "0").items();
-                assertThat(counts.get(0)).isEqualTo(new Reply.Number(1));
-                assertThat(Integer.parseInt(counts.get(1).text())).isPositive();
-              }
-            });
+        .untilAsserted(() -> {
+          try (RespClient client = master()) {
+            for (String key : keys) {
+              assertThat(client.call("SET", key, key)).isEqualTo(new Reply.Text("OK"));
+            }
+            List<Reply> counts = client.call("WAITAOF", "1", "1", "0").items();
+            assertThat(counts.get(0)).isEqualTo(new Reply.Number(1));
+            assertThat(Integer.parseInt(counts.get(1).text())).isPositive();
+          }
+        });
     durable.addAll(keys);
   }
 
@@ -90,15 +89,14 @@ class ClusterRestartIT {
     await()
         .atMost(WAIT_TIMEOUT)
         .ignoreExceptionsInstanceOf(IOException.class)
-        .until(
-            () -> {
-              digests.clear();
-              ShardView shard = cluster.view().shards().getFirst();
-              for (CopyInfo copy : copies(shard)) {
-                digests.add(digest(copy.address()));
-              }
-              return digests.size() == 3 && digests.stream().distinct().count() == 1;
-            });
+        .until(() -> {
+          digests.clear();
+          ShardView shard = cluster.view().shards().getFirst();
+          for (CopyInfo copy : copies(shard)) {
+            digests.add(digest(copy.address()));
+          }
+          return digests.size() == 3 && digests.stream().distinct().count() == 1;
+        });
   }
 
   private static String digest(Address copy) throws IOException {

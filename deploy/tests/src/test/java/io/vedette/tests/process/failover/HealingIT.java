@@ -64,12 +64,9 @@ class HealingIT {
     cluster.kill(dead);
     await()
         .atMost(WAIT_TIMEOUT)
-        .until(
-            () ->
-                cluster.view().missing().stream()
-                        .filter(it -> it.contains("confirmed without"))
-                        .count()
-                    == SHARDS);
+        .until(() ->
+            cluster.view().missing().stream().filter(it -> it.contains("confirmed without")).count()
+                == SHARDS);
     write("crash");
 
     cluster.kill(master);
@@ -158,14 +155,13 @@ class HealingIT {
   private static void awaitFsyncs(RespClient client, String key) {
     await()
         .atMost(WAIT_TIMEOUT)
-        .until(
-            () -> {
-              client.require("SET", key, "synced");
-              return client
-                  .call("WAITAOF", "1", "2", "1000")
-                  .items()
-                  .equals(List.of(new Reply.Number(1), new Reply.Number(2)));
-            });
+        .until(() -> {
+          client.require("SET", key, "synced");
+          return client
+              .call("WAITAOF", "1", "2", "1000")
+              .items()
+              .equals(List.of(new Reply.Number(1), new Reply.Number(2)));
+        });
   }
 
   private static void write(String value) {

@@ -116,21 +116,18 @@ final class MonitoringAssertions {
     try (HttpClient client = HttpClient.newHttpClient()) {
       await()
           .atMost(WAIT_TIMEOUT)
-          .untilAsserted(
-              () -> {
-                assertThat(ask(client, at + "/metrics"))
-                    .contains("vedette_problem{" + labels + "} 1");
-                assertThat(ask(client, at + "/cluster.json"))
-                    .contains(labels.replaceAll("(\\w+)=", "\"$1\":"));
-              });
+          .untilAsserted(() -> {
+            assertThat(ask(client, at + "/metrics")).contains("vedette_problem{" + labels + "} 1");
+            assertThat(ask(client, at + "/cluster.json"))
+                .contains(labels.replaceAll("(\\w+)=", "\"$1\":"));
+          });
     }
 
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(ProblemClient.problems(cluster.view(), SiteStatus.NONE))
-                    .anyMatch(code.of(subject, "")::isSameAs));
+        .untilAsserted(() ->
+            assertThat(ProblemClient.problems(cluster.view(), SiteStatus.NONE))
+                .anyMatch(code.of(subject, "")::isSameAs));
   }
 
   private static Set<String> metrics(String text) {

@@ -146,10 +146,9 @@ class MultipleFailuresIT {
       client.require("BGREWRITEAOF");
       await()
           .atMost(WAIT_TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(client.call("INFO", "persistence").text())
-                      .contains("aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0"));
+          .untilAsserted(() ->
+              assertThat(client.call("INFO", "persistence").text())
+                  .contains("aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0"));
     }
   }
 
@@ -177,14 +176,13 @@ class MultipleFailuresIT {
       await()
           .atMost(WAIT_TIMEOUT)
           .ignoreException(ClusterException.class)
-          .untilAsserted(
-              () ->
-                  assertThat(client.survey().recovery().blocked())
-                      .filteredOn(RecoveryView.BlockedShard::needsMaster)
-                      .flatMap(RecoveryView.BlockedShard::copies)
-                      .filteredOn(RecoveryView.Holding::isRunning)
-                      .map(RecoveryView.Holding::node)
-                      .containsExactly(node.member().name()));
+          .untilAsserted(() ->
+              assertThat(client.survey().recovery().blocked())
+                  .filteredOn(RecoveryView.BlockedShard::needsMaster)
+                  .flatMap(RecoveryView.BlockedShard::copies)
+                  .filteredOn(RecoveryView.Holding::isRunning)
+                  .map(RecoveryView.Holding::node)
+                  .containsExactly(node.member().name()));
     }
   }
 

@@ -78,18 +78,16 @@ class OutageIT {
             cluster.sentinels().getFirst(), 10_000, cluster.state().inventory().access())) {
       await()
           .atMost(WAIT_TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(sentinel.call("SENTINEL", "EVENTS").items())
-                      .map(
-                          event ->
-                              event.fields().get("change").text()
-                                  + ": "
-                                  + event.fields().get("cause").text())
-                      .contains("FLUSHALL: sent through a proxy")
-                      .anyMatch(
-                          it -> it.matches("busy for .* with EVAL: sent by .* as user default; .*"))
-                      .noneMatch(it -> it.contains("secret")));
+          .untilAsserted(() ->
+              assertThat(sentinel.call("SENTINEL", "EVENTS").items())
+                  .map(event ->
+                      event.fields().get("change").text()
+                          + ": "
+                          + event.fields().get("cause").text())
+                  .contains("FLUSHALL: sent through a proxy")
+                  .anyMatch(
+                      it -> it.matches("busy for .* with EVAL: sent by .* as user default; .*"))
+                  .noneMatch(it -> it.contains("secret")));
     }
   }
 
@@ -101,12 +99,11 @@ class OutageIT {
     AtomicReference<Map<String, String>> healthyScrape = new AtomicReference<>();
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () -> {
-              Map<String, String> samples = rules.scrape(cluster.state().processes());
-              assertThat(rules.firing(samples, samples, HEALTHY_MINUTES)).isEmpty();
-              healthyScrape.set(samples);
-            });
+        .untilAsserted(() -> {
+          Map<String, String> samples = rules.scrape(cluster.state().processes());
+          assertThat(rules.firing(samples, samples, HEALTHY_MINUTES)).isEmpty();
+          healthyScrape.set(samples);
+        });
     Map<String, String> healthy = healthyScrape.get();
 
     pauseAndRefuseWrites();
@@ -160,11 +157,10 @@ class OutageIT {
     for (Running process : stopping) {
       await()
           .atMost(WAIT_TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(process.member().logFile(dir()))
-                      .content()
-                      .contains("Delaying the shutdown"));
+          .untilAsserted(() ->
+              assertThat(process.member().logFile(dir()))
+                  .content()
+                  .contains("Delaying the shutdown"));
     }
     assertThat(call("SET", "key", "kept").is("OK")).isTrue();
     assertThat(stopping).allMatch(process -> process.id().isAlive());
@@ -212,13 +208,12 @@ class OutageIT {
   private static void awaitCritical(AlertRules rules, Map<String, String> healthy, String name) {
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        rules.firing(
-                            healthy, rules.scrape(cluster.state().processes()), OUTAGE_MINUTES))
-                    .contains(new AlertRules.Alert(name, true, false))
-                    .noneMatch(AlertRules.Alert::isOfOtherDatabase));
+        .untilAsserted(() ->
+            assertThat(
+                    rules.firing(
+                        healthy, rules.scrape(cluster.state().processes()), OUTAGE_MINUTES))
+                .contains(new AlertRules.Alert(name, true, false))
+                .noneMatch(AlertRules.Alert::isOfOtherDatabase));
   }
 
   private static void awaitExit(List<Running> processes) {

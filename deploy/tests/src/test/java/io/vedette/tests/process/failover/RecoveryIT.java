@@ -191,12 +191,11 @@ class RecoveryIT {
   private static void awaitSynced(TestServer server) {
     await()
         .atMost(WAIT_TIMEOUT)
-        .until(
-            () -> {
-              try (RespClient client = server.connect()) {
-                return info(client, "persistence", "aof_pending_bio_fsync").equals("0");
-              }
-            });
+        .until(() -> {
+          try (RespClient client = server.connect()) {
+            return info(client, "persistence", "aof_pending_bio_fsync").equals("0");
+          }
+        });
   }
 
   @Test

@@ -102,16 +102,15 @@ class ReplicationIT {
     try (RespClient client = connect(vedette.address())) {
       Thread writer =
           Thread.ofVirtual()
-              .start(
-                  () -> {
-                    for (int i = 0; !ended.get(); i++) {
-                      try {
-                        client.call("SET", "written:" + i % KEYS, "value:" + i);
-                      } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                      }
-                    }
-                  });
+              .start(() -> {
+                for (int i = 0; !ended.get(); i++) {
+                  try {
+                    client.call("SET", "written:" + i % KEYS, "value:" + i);
+                  } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                  }
+                }
+              });
       follow(redis.address(), vedette.address());
       ended.set(true);
       await().atMost(WAIT_TIMEOUT).until(() -> !writer.isAlive());
@@ -167,22 +166,21 @@ class ReplicationIT {
     assertThat(call(vedette.address(), "SET", "k", "v")).isEqualTo(new Reply.Text("OK"));
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () -> {
-              Map<String, String> master = info(vedette.address(), "replication");
-              assertThat(master).containsEntry("role", "master");
-              assertThat(master.get("master_replid")).hasSize(40);
-              assertThat(master.get("slave0"))
-                  .matches(
-                      "ip=127.0.0.1,port="
-                          + redis.address().port()
-                          + ",state=online,offset="
-                          + master.get("master_repl_offset")
-                          + ",lag=[01]");
-              assertThat(info(redis.address(), "replication"))
-                  .containsEntry("master_replid", master.get("master_replid"))
-                  .containsEntry("slave_repl_offset", master.get("master_repl_offset"));
-            });
+        .untilAsserted(() -> {
+          Map<String, String> master = info(vedette.address(), "replication");
+          assertThat(master).containsEntry("role", "master");
+          assertThat(master.get("master_replid")).hasSize(40);
+          assertThat(master.get("slave0"))
+              .matches(
+                  "ip=127.0.0.1,port="
+                      + redis.address().port()
+                      + ",state=online,offset="
+                      + master.get("master_repl_offset")
+                      + ",lag=[01]");
+          assertThat(info(redis.address(), "replication"))
+              .containsEntry("master_replid", master.get("master_replid"))
+              .containsEntry("slave_repl_offset", master.get("master_repl_offset"));
+        });
   }
 
   /** Monitoring tools look up the fields by name, on masters and replicas. */
@@ -252,17 +250,15 @@ class ReplicationIT {
       call(redis.address(), "INCR", "n");
       await()
           .atMost(WAIT_TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(info(client, "commandstats", "cmdstat_incr")).startsWith("calls=1,"));
+          .untilAsserted(() ->
+              assertThat(info(client, "commandstats", "cmdstat_incr")).startsWith("calls=1,"));
       assertThat(client.call("CLIENT", "KILL", "TYPE", "MASTER")).isEqualTo(new Reply.Number(1));
       await()
           .atMost(WAIT_TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(client.call("CLIENT", "LIST", "TYPE", "MASTER").text())
-                      .contains(" flags=M ")
-                      .doesNotContain(master.substring(0, master.indexOf(' ') + 1)));
+          .untilAsserted(() ->
+              assertThat(client.call("CLIENT", "LIST", "TYPE", "MASTER").text())
+                  .contains(" flags=M ")
+                  .doesNotContain(master.substring(0, master.indexOf(' ') + 1)));
     }
   }
 
@@ -358,10 +354,9 @@ class ReplicationIT {
         int resumed = round;
         await()
             .atMost(WAIT_TIMEOUT)
-            .untilAsserted(
-                () ->
-                    assertThat(count(info(masterAt, "stats"), "sync_partial_ok"))
-                        .isEqualTo(count(before, "sync_partial_ok") + resumed));
+            .untilAsserted(() ->
+                assertThat(count(info(masterAt, "stats"), "sync_partial_ok"))
+                    .isEqualTo(count(before, "sync_partial_ok") + resumed));
         awaitEqual(masterAt, replicaAt);
       }
     }

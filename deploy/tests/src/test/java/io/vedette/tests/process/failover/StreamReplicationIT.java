@@ -100,10 +100,8 @@ class StreamReplicationIT {
     follow(replica, master);
     await()
         .atMost(WAIT_TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(difference(content(replica, untold), content(master, untold)))
-                    .isEmpty());
+        .untilAsserted(() ->
+            assertThat(difference(content(replica, untold), content(master, untold))).isEmpty());
     for (int round = 0; round < 3; round++) {
       int number = round;
       try (RespClient client = connect(master)) {
@@ -114,11 +112,10 @@ class StreamReplicationIT {
       List<String> expected = content(master, untold);
       await()
           .atMost(WAIT_TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(difference(content(replica, untold), expected))
-                      .as("-Dvedette.seed=%d, round %d", seed, number)
-                      .isEmpty());
+          .untilAsserted(() ->
+              assertThat(difference(content(replica, untold), expected))
+                  .as("-Dvedette.seed=%d, round %d", seed, number)
+                  .isEmpty());
     }
   }
 

@@ -27,14 +27,13 @@ record BufferLoads(PressureTarget target) {
 
   void upload(int bytes, int times) throws Exception {
     byte[] command = CommandText.of("HSET", "upload", "body", "v".repeat(bytes));
-    runAtOnce(
-        client -> {
-          for (int i = 0; i < times; i++) {
-            client.send(command);
-            client.flush();
-            assertThat(client.read()).isInstanceOf(Reply.Number.class);
-          }
-        });
+    runAtOnce(client -> {
+      for (int i = 0; i < times; i++) {
+        client.send(command);
+        client.flush();
+        assertThat(client.read()).isInstanceOf(Reply.Number.class);
+      }
+    });
   }
 
   void download() throws Exception {
@@ -43,9 +42,8 @@ record BufferLoads(PressureTarget target) {
         client.require("RPUSH", "download", "e".repeat(4 * MB / 100));
       }
     }
-    runAtOnce(
-        client ->
-            assertThat(client.call("LRANGE", "download", "0", "-1").items().size()).isEqualTo(100));
+    runAtOnce(client ->
+        assertThat(client.call("LRANGE", "download", "0", "-1").items().size()).isEqualTo(100));
   }
 
   void publishToIdleSubscribers() throws IOException {
@@ -73,17 +71,15 @@ record BufferLoads(PressureTarget target) {
   void awaitEmptyLedger() {
     await()
         .atMost(Servers.WAIT_TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(Servers.info(target.address(), "memory").entrySet())
-                    .filteredOn(
-                        field ->
-                            field
-                                .getKey()
-                                .matches(
-                                    "(mem_ledger|proxy_mem)_(input|read_ahead|replies|messages|transactions)"))
-                    .isNotEmpty()
-                    .allMatch(field -> field.getValue().equals("0")));
+        .untilAsserted(() ->
+            assertThat(Servers.info(target.address(), "memory").entrySet())
+                .filteredOn(field ->
+                    field
+                        .getKey()
+                        .matches(
+                            "(mem_ledger|proxy_mem)_(input|read_ahead|replies|messages|transactions)"))
+                .isNotEmpty()
+                .allMatch(field -> field.getValue().equals("0")));
   }
 
   private void runAtOnce(Load load) throws Exception {

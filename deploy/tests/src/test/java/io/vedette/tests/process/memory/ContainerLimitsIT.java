@@ -29,10 +29,8 @@ class ContainerLimitsIT {
     assertThat(Servers.info(cluster.proxy(), "server")).containsEntry("multiplexing_api", "epoll");
     assertThat(cluster.copies())
         .isNotEmpty()
-        .allSatisfy(
-            copy ->
-                assertThat(Servers.info(copy, "server"))
-                    .containsEntry("multiplexing_api", "epoll"));
+        .allSatisfy(copy ->
+            assertThat(Servers.info(copy, "server")).containsEntry("multiplexing_api", "epoll"));
   }
 
   @Test

@@ -74,15 +74,14 @@ class MaxMemoryIT {
     try (ExecutorService thread = Executors.newSingleThreadExecutor();
         RespClient client = cluster.connect()) {
       Future<?> load =
-          thread.submit(
-              () -> {
-                while (!isDone.get()) {
-                  // The outcome of the write that is in flight at the failure may be unknown.
-                  assertThat(client.call("SET", "key:" + written.incrementAndGet(), VALUE).text())
-                      .matches("OK|UNKNOWN .*");
-                }
-                return null;
-              });
+          thread.submit(() -> {
+            while (!isDone.get()) {
+              // The outcome of the write that is in flight at the failure may be unknown.
+              assertThat(client.call("SET", "key:" + written.incrementAndGet(), VALUE).text())
+                  .matches("OK|UNKNOWN .*");
+            }
+            return null;
+          });
       try {
         await().atMost(Servers.WAIT_TIMEOUT).until(() -> written.get() > 20 || load.isDone());
         cluster.configure("maxmemory", Long.toString(100 * MIB));
@@ -123,11 +122,10 @@ class MaxMemoryIT {
   private static void awaitShrunk(Address copy) {
     await()
         .atMost(Servers.WAIT_TIMEOUT)
-        .untilAsserted(
-            () -> {
-              assertThat(memory(copy, "used_memory")).isLessThan(16 * MIB);
-              assertThat(memory(copy, "mem_capacity")).isLessThan(64 * MIB);
-            });
+        .untilAsserted(() -> {
+          assertThat(memory(copy, "used_memory")).isLessThan(16 * MIB);
+          assertThat(memory(copy, "mem_capacity")).isLessThan(64 * MIB);
+        });
   }
 
   private static void awaitKeys(Address copy, long keys) {

@@ -178,20 +178,19 @@ class MemoryPressureIT {
     problems.addAll(target.problemsInLogs());
     long plannedBytes = plannedBytes(target.maxMemoryBytes());
     run.peakPssBytes()
-        .forEach(
-            (name, bytes) -> {
-              String text =
-                  String.format(
-                      Locale.ROOT,
-                      "%s: peak PSS %d MB, planned %d MB",
-                      name,
-                      bytes / MB,
-                      plannedBytes / MB);
-              System.out.println(text);
-              if (bytes > plannedBytes) {
-                problems.add(text);
-              }
-            });
+        .forEach((name, bytes) -> {
+          String text =
+              String.format(
+                  Locale.ROOT,
+                  "%s: peak PSS %d MB, planned %d MB",
+                  name,
+                  bytes / MB,
+                  plannedBytes / MB);
+          System.out.println(text);
+          if (bytes > plannedBytes) {
+            problems.add(text);
+          }
+        });
     assertThat(problems).as("seed %d, logs in %s", seed, target.logDirectories()).isEmpty();
   }
 

@@ -82,13 +82,12 @@ final class PressureRun implements AutoCloseable {
   /** Starts a client that repeats a round of commands until the run stops. */
   void repeat(String client, Action round) {
     clientsWithoutRound.add(client);
-    clients.execute(
-        () -> {
-          while (!isStopped) {
-            attempt(client, round);
-            clientsWithoutRound.remove(client);
-          }
-        });
+    clients.execute(() -> {
+      while (!isStopped) {
+        attempt(client, round);
+        clientsWithoutRound.remove(client);
+      }
+    });
   }
 
   /** Runs an action, and stops the run if it fails. */

@@ -50,12 +50,11 @@ class ProxyMemoryIT {
     client.close();
     await()
         .atMost(Servers.WAIT_TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(Servers.info(cluster.proxy(), "memory").entrySet())
-                    .filteredOn(field -> field.getKey().startsWith("proxy_mem_"))
-                    .isNotEmpty()
-                    .allMatch(field -> field.getValue().equals("0")));
+        .untilAsserted(() ->
+            assertThat(Servers.info(cluster.proxy(), "memory").entrySet())
+                .filteredOn(field -> field.getKey().startsWith("proxy_mem_"))
+                .isNotEmpty()
+                .allMatch(field -> field.getValue().equals("0")));
     Servers.call(cluster.proxy(), "FLUSHALL");
     assertThat(proxyLog()).doesNotContain("OutOfMemoryError");
     assertThat(Servers.peakResidentBytes(proxy().id()))

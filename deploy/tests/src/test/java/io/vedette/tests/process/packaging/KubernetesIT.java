@@ -236,11 +236,10 @@ class KubernetesIT {
   /** Waits for the pods and for the database, and returns the output of {@code vedette status}. */
   private String awaitReady() {
     poll()
-        .untilAsserted(
-            () ->
-                assertThat(kubernetes.run("kubectl get pods --no-headers").lines())
-                    .hasSize(pods)
-                    .allMatch(pod -> pod.matches("\\S+ +1/1 +Running .*")));
+        .untilAsserted(() ->
+            assertThat(kubernetes.run("kubectl get pods --no-headers").lines())
+                .hasSize(pods)
+                .allMatch(pod -> pod.matches("\\S+ +1/1 +Running .*")));
     return vedette("status", "--wait 300");
   }
 

@@ -172,10 +172,9 @@ class PackageIT {
   private static void assertNoTestOption(long pid) throws IOException {
     assertThat(Files.readString(Path.of("/proc", Long.toString(pid), "environ")).split("\0"))
         .filteredOn(variable -> variable.matches("(VEDETTE_\\w+|\\w*JAVA\\w*_OPTIONS)=.*"))
-        .allMatch(
-            variable ->
-                variable.matches(
-                    "VEDETTE_(BUILD=never|CGROUP=shared|JVM_OPTS= *|(LOG_FILE|PORTS)=.*)"));
+        .allMatch(variable ->
+            variable.matches(
+                "VEDETTE_(BUILD=never|CGROUP=shared|JVM_OPTS= *|(LOG_FILE|PORTS)=.*)"));
   }
 
   private static String memoryMap(long pid) throws IOException {

@@ -42,10 +42,9 @@ record SystemdMachine(ContainerHost host, String name) {
     SystemdMachine machine = new SystemdMachine(host, name);
     // Some of Debian's own services fail in a container.
     poll()
-        .untilAsserted(
-            () ->
-                assertThat(machine.attempt("systemctl is-system-running --wait").text())
-                    .isIn("running", "degraded"));
+        .untilAsserted(() ->
+            assertThat(machine.attempt("systemctl is-system-running --wait").text())
+                .isIn("running", "degraded"));
     return machine;
   }
 
@@ -84,11 +83,10 @@ record SystemdMachine(ContainerHost host, String name) {
   /** Waits until the service is ready, and runs another process than this one. */
   void awaitRestart(String role, String formerPid) {
     poll()
-        .untilAsserted(
-            () ->
-                assertThat(property(role, "MainPID,ActiveState").lines())
-                    .contains("active")
-                    .doesNotContain(formerPid));
+        .untilAsserted(() ->
+            assertThat(property(role, "MainPID,ActiveState").lines())
+                .contains("active")
+                .doesNotContain(formerPid));
   }
 
   /** Turns off the warm-up of services that start from now on. */

@@ -106,10 +106,9 @@ class EarlierFilesIT {
             Address master = shard.master().address();
             await()
                 .atMost(WAIT_TIMEOUT)
-                .untilAsserted(
-                    () ->
-                        assertThat(Servers.call(master, "INFO", "cluster").text())
-                            .contains("transaction_locks:0", "transaction_commit_records:0"));
+                .untilAsserted(() ->
+                    assertThat(Servers.call(master, "INFO", "cluster").text())
+                        .contains("transaction_locks:0", "transaction_commit_records:0"));
           }
           assertDefaultsAreApplied(dir, proxy);
         });
@@ -119,12 +118,8 @@ class EarlierFilesIT {
     ClusterInventory inventory = ClusterStateFile.load(dir).orElseThrow().inventory();
     await()
         .atMost(WAIT_TIMEOUT)
-        .until(
-            () ->
-                ClusterView.look(inventory)
-                    .upgrade()
-                    .filter(it -> !it.isRaisePending())
-                    .isPresent());
+        .until(() ->
+            ClusterView.look(inventory).upgrade().filter(it -> !it.isRaisePending()).isPresent());
     return inventory;
   }
 
@@ -143,10 +138,9 @@ class EarlierFilesIT {
         .contains("applied: redirect-foreign-keys");
     await()
         .atMost(WAIT_TIMEOUT)
-        .until(
-            () ->
-                Servers.call(first, "GET", "a") instanceof Reply.Failure(String message)
-                    && message.startsWith("MOVED"));
+        .until(() ->
+            Servers.call(first, "GET", "a") instanceof Reply.Failure(String message)
+                && message.startsWith("MOVED"));
   }
 
   /** The second attempt meets a key that was misplaced while the redirects were adopted. */
@@ -240,11 +234,10 @@ class EarlierFilesIT {
               Parallel.each(
                   List.of("sentinel-2", "node-1", "proxy-1"),
                   name -> Launcher.ofCheckout().run(WAIT_TIMEOUT, arguments(dir, name))))
-          .allSatisfy(
-              output -> {
-                assertThat(output.text()).contains("feature level 4", "vedette upgrade finish");
-                assertThat(output.status()).isOne();
-              });
+          .allSatisfy(output -> {
+            assertThat(output.text()).contains("feature level 4", "vedette upgrade finish");
+            assertThat(output.status()).isOne();
+          });
     } finally {
       earlier.signal("KILL");
       await().atMost(WAIT_TIMEOUT).until(() -> !earlier.isAlive());

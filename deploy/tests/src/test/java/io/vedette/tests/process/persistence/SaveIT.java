@@ -85,11 +85,10 @@ class SaveIT {
       assertDumpHolds(digest);
       await()
           .atMost(WAIT_TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(client.call("INFO", "persistence").text())
-                      .contains("rdb_last_bgsave_status:ok", "rdb_saves:1")
-                      .contains("rdb_changes_since_last_save:1"));
+          .untilAsserted(() ->
+              assertThat(client.call("INFO", "persistence").text())
+                  .contains("rdb_last_bgsave_status:ok", "rdb_saves:1")
+                  .contains("rdb_changes_since_last_save:1"));
     }
   }
 
@@ -214,10 +213,9 @@ class SaveIT {
       assertThat(client.call("BGSAVE").text()).isEqualTo("Background saving started");
       await()
           .atMost(WAIT_TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(client.call("SET", "k", "v").text())
-                      .startsWith("MISCONF Redis is configured to save RDB snapshots"));
+          .untilAsserted(() ->
+              assertThat(client.call("SET", "k", "v").text())
+                  .startsWith("MISCONF Redis is configured to save RDB snapshots"));
       assertThat(client.call("PING").text()).startsWith("MISCONF");
       assertThat(client.call("GET", "key:1").text()).startsWith("value:1");
       Files.delete(dump.getParent());

@@ -226,12 +226,11 @@ final class DocumentedInstallation implements AutoCloseable {
     Program program = programs.get(role);
     List<String> wrapper = new ArrayList<>(List.of("env"));
     Map.of("VEDETTE_CONTROL_SECRET", "s".repeat(32), "VEDETTE_PASSWORD", PASSWORD)
-        .forEach(
-            (name, value) -> {
-              if (program.variables.contains(name)) {
-                wrapper.add(name + "=" + value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (program.variables.contains(name)) {
+            wrapper.add(name + "=" + value);
+          }
+        });
     wrapper.addAll(List.of("bash", directory.resolve("start").toString()));
     int port = port(role);
     String replicaPort = " --proxy-replica-port " + (port + 4);

@@ -45,16 +45,15 @@ class InstallationAccessIT {
       }
       for (Address port : installation.controlPorts()) {
         Endpoint control = new Endpoint(port.host(), port.port());
-        assertThatThrownBy(
-                () ->
-                    new JoinQuery(
-                            control,
-                            PeerAuthentication.of(
-                                "",
-                                ControlDirectives.Openness.YES,
-                                installation.database(),
-                                List.of("127.0.0.1")))
-                        .ask(control, "sentinels", false))
+        assertThatThrownBy(() ->
+                new JoinQuery(
+                        control,
+                        PeerAuthentication.of(
+                            "",
+                            ControlDirectives.Openness.YES,
+                            installation.database(),
+                            List.of("127.0.0.1")))
+                    .ask(control, "sentinels", false))
             .isInstanceOf(IOException.class);
       }
 

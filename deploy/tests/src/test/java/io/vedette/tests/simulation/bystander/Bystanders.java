@@ -171,12 +171,11 @@ public final class Bystanders {
   private void observe() {
     for (ShardObserver observer : observers) {
       observer.observe();
-      declared.forEach(
-          (impairment, isTouched) -> {
-            if (isTouched.test(observer.shard())) {
-              observer.record(impairment);
-            }
-          });
+      declared.forEach((impairment, isTouched) -> {
+        if (isTouched.test(observer.shard())) {
+          observer.record(impairment);
+        }
+      });
     }
     readers.forEach(Bystander::checkWait);
     writers.forEach(Bystander::checkWait);

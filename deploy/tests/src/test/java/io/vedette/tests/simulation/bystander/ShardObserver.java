@@ -55,12 +55,11 @@ final class ShardObserver {
   /** Returns the impairments that the shard has had at or after this time. */
   Set<Impairment> since(long sinceMs) {
     Set<Impairment> found = EnumSet.noneOf(Impairment.class);
-    lastSeenMs.forEach(
-        (impairment, atMs) -> {
-          if (atMs >= sinceMs) {
-            found.add(impairment);
-          }
-        });
+    lastSeenMs.forEach((impairment, atMs) -> {
+      if (atMs >= sinceMs) {
+        found.add(impairment);
+      }
+    });
     return found;
   }
 

@@ -54,12 +54,11 @@ public final class CrashPoints implements AutoCloseable {
     Map<Path, SimFile> present = new TreeMap<>(disk.entries());
     Map<Path, SimFile> latest = new TreeMap<>(durable);
     previous.keySet().stream().filter(path -> !present.containsKey(path)).forEach(latest::remove);
-    present.forEach(
-        (path, file) -> {
-          if (previous.get(path) != file) {
-            latest.put(path, file);
-          }
-        });
+    present.forEach((path, file) -> {
+      if (previous.get(path) != file) {
+        latest.put(path, file);
+      }
+    });
     previous = present;
     images.accept(new Image("crash " + moment, false, disk.copy()));
     reportPowerFailure(moment + ", with no unsynced entry", durable);
@@ -69,12 +68,11 @@ public final class CrashPoints implements AutoCloseable {
 
   private void reportPowerFailure(String moment, Map<Path, SimFile> entries) {
     Map<Path, SimFile> reachable = new TreeMap<>();
-    entries.forEach(
-        (path, file) -> {
-          if (path.getParent() == null || reachable.containsKey(path.getParent())) {
-            reachable.put(path, file);
-          }
-        });
+    entries.forEach((path, file) -> {
+      if (path.getParent() == null || reachable.containsKey(path.getParent())) {
+        reachable.put(path, file);
+      }
+    });
     SimDisk image = new SimDisk();
     image.restore(reachable);
     image.entries().values().forEach(SimFile::dropUnsyncedBytes);
@@ -84,12 +82,11 @@ public final class CrashPoints implements AutoCloseable {
   void onDirectorySynced(Path directory) {
     durable.keySet().removeIf(path -> directory.equals(path.getParent()));
     disk.entries()
-        .forEach(
-            (path, file) -> {
-              if (directory.equals(path.getParent())) {
-                durable.put(path, file);
-              }
-            });
+        .forEach((path, file) -> {
+          if (directory.equals(path.getParent())) {
+            durable.put(path, file);
+          }
+        });
   }
 
   /** Reports the final images, and stops reporting. */

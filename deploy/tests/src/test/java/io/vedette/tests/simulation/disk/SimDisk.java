@@ -110,12 +110,11 @@ public final class SimDisk extends FileSystemProvider {
   /** Returns the content of every file, by its path. */
   public Map<String, String> contents() {
     Map<String, String> contents = new TreeMap<>();
-    files.forEach(
-        (path, file) -> {
-          if (file.isRegularFile()) {
-            contents.put(path.toString(), file.text());
-          }
-        });
+    files.forEach((path, file) -> {
+      if (file.isRegularFile()) {
+        contents.put(path.toString(), file.text());
+      }
+    });
     return contents;
   }
 

@@ -76,11 +76,10 @@ class StateFileCrashTest {
     try (CrashPoints points =
         new CrashPoints(disk, image -> restarts.add(new Restart(image, allowed, foreign)))) {
       attempt(freeBytes, 1, 2, () -> write(2));
-      points.runAsOperator(
-          () -> {
-            slip.apply(target, older);
-            disk.deleteAll("/backups/.*");
-          });
+      points.runAsOperator(() -> {
+        slip.apply(target, older);
+        disk.deleteAll("/backups/.*");
+      });
       foreign = disk.contents().get(path.toString());
       attempt(freeBytes, load(kind, disk.copy()), 2, this::restore);
       attempt(freeBytes, 2, 3, () -> write(3));

@@ -23,43 +23,38 @@ class EqualDisksSimTest {
 
   @Test
   void slowDisksOnlyDelayWritesAndFailovers() {
-    run(
-        cluster -> {
-          cluster.slowDownDisks();
-          cluster.rewriteFiles();
-          cluster.commitAcrossShards();
-          cluster.runFor(20_000);
-          assertThat(cluster.takeErrors()).isEmpty();
-          cluster.replaceMaster();
-          cluster.awaitWrites();
-          // A write in flight can time out during the failover.
-          assertThat(cluster.takeErrors()).noneMatch(error -> error.startsWith("MISCONF"));
-        });
+    run(cluster -> {
+      cluster.slowDownDisks();
+      cluster.rewriteFiles();
+      cluster.commitAcrossShards();
+      cluster.runFor(20_000);
+      assertThat(cluster.takeErrors()).isEmpty();
+      cluster.replaceMaster();
+      cluster.awaitWrites();
+      // A write in flight can time out during the failover.
+      assertThat(cluster.takeErrors()).noneMatch(error -> error.startsWith("MISCONF"));
+    });
   }
 
   @Test
   void clientsDoNotNoticeOneFullDisk() {
-    run(
-        cluster -> {
-          cluster.fillOneDisk();
-          assertThat(cluster.takeErrors()).isEmpty();
-        });
+    run(cluster -> {
+      cluster.fillOneDisk();
+      assertThat(cluster.takeErrors()).isEmpty();
+    });
   }
 
   @Test
   void fullDisksStopOnlyWrites() {
-    run(
-        cluster -> {
-          cluster.fillDisks();
-          cluster.runFor(5_000);
-          assertThat(cluster.takeErrors())
-              .isNotEmpty()
-              .allMatch(error -> error.startsWith("MISCONF"));
-          assertThat(cluster.readAllKeys()).noneMatch(Reply.Failure.class::isInstance);
-          cluster.replaceMaster();
-          cluster.runFor(5_000);
-          assertThat(cluster.readAllKeys()).noneMatch(Reply.Failure.class::isInstance);
-        });
+    run(cluster -> {
+      cluster.fillDisks();
+      cluster.runFor(5_000);
+      assertThat(cluster.takeErrors()).isNotEmpty().allMatch(error -> error.startsWith("MISCONF"));
+      assertThat(cluster.readAllKeys()).noneMatch(Reply.Failure.class::isInstance);
+      cluster.replaceMaster();
+      cluster.runFor(5_000);
+      assertThat(cluster.readAllKeys()).noneMatch(Reply.Failure.class::isInstance);
+    });
   }
 
   @Test
@@ -104,17 +99,16 @@ class EqualDisksSimTest {
 
   @Test
   void withoutReservedSpaceOnlyReadsOfUnstoredWritesFail() {
-    run(
-        cluster -> {
-          cluster.failAllDiskWrites();
-          cluster.runFor(3_000);
-          List<Reply> replies = cluster.readAllKeys();
-          assertThat(replies.getFirst()).as("a key without writes").isEqualTo(new Reply.Number(0));
-          assertThat(replies)
-              .filteredOn(Reply.Failure.class::isInstance)
-              .isNotEmpty()
-              .allMatch(error -> error.text().endsWith("No space left on device"));
-        });
+    run(cluster -> {
+      cluster.failAllDiskWrites();
+      cluster.runFor(3_000);
+      List<Reply> replies = cluster.readAllKeys();
+      assertThat(replies.getFirst()).as("a key without writes").isEqualTo(new Reply.Number(0));
+      assertThat(replies)
+          .filteredOn(Reply.Failure.class::isInstance)
+          .isNotEmpty()
+          .allMatch(error -> error.text().endsWith("No space left on device"));
+    });
   }
 
   private static void run(Consumer<EqualDisksSimulation> scenario) {

@@ -183,10 +183,8 @@ final class EqualDisksSimulation {
     Shard shard = cluster.shardOf(scheduler.pick(writes.keys()));
     note("fail the disk writes of the replicas of " + shard.name() + ", and reconnect");
     shard.replicas().forEach(copy -> cluster.node(copy.node()).setDiskFull(true));
-    network.reset(
-        socket ->
-            cluster.proxies().contains(socket.owner())
-                && cluster.nodes().contains(socket.remote()));
+    network.reset(socket ->
+        cluster.proxies().contains(socket.owner()) && cluster.nodes().contains(socket.remote()));
     writes.burst();
   }
 

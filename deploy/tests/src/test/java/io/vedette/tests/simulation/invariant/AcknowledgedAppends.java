@@ -258,28 +258,25 @@ public final class AcknowledgedAppends implements SimWorkload {
     boolean hasHandedOver = topology.handovers() != checkedHandovers;
     checkedHandovers = topology.handovers();
     Map<String, List<CopyInspector>> electable = new HashMap<>();
-    lists.forEach(
-        (key, known) -> {
-          if (known.length > 0 && isPromised.getAsBoolean()) {
+    lists.forEach((key, known) -> {
+      if (known.length > 0 && isPromised.getAsBoolean()) {
 
-            for (CopyInspector copy :
-                electable.computeIfAbsent(shardOf(key).name(), copies::electable)) {
-              if (hasHandedOver) {
-                deleted.check(copy, key);
-              }
-              require(
-                  copy.hasElement(key, known.length - 1)
-                      && (known.lastIndex < 0
-                          || copy.element(key, known.lastIndex)
-                              .orElseThrow()
-                              .equals(known.lastValue)),
-                  "%s could be elected, but lacks some of the %s elements of %s that clients have seen",
-                  copy,
-                  known.length,
-                  key);
-            }
+        for (CopyInspector copy :
+            electable.computeIfAbsent(shardOf(key).name(), copies::electable)) {
+          if (hasHandedOver) {
+            deleted.check(copy, key);
           }
-        });
+          require(
+              copy.hasElement(key, known.length - 1)
+                  && (known.lastIndex < 0
+                      || copy.element(key, known.lastIndex).orElseThrow().equals(known.lastValue)),
+              "%s could be elected, but lacks some of the %s elements of %s that clients have seen",
+              copy,
+              known.length,
+              key);
+        }
+      }
+    });
   }
 
   @Override

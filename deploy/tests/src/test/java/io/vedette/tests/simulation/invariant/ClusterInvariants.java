@@ -143,14 +143,13 @@ public final class ClusterInvariants {
       copies
           .of(ack.shard())
           .filter(copies::isAppointed)
-          .forEach(
-              master ->
-                  require(
-                      !master.mayAcknowledge(),
-                      "%s has answered the fence of epoch %s, but %s may confirm writes",
-                      ack.node(),
-                      ack.asked(),
-                      master));
+          .forEach(master ->
+              require(
+                  !master.mayAcknowledge(),
+                  "%s has answered the fence of epoch %s, but %s may confirm writes",
+                  ack.node(),
+                  ack.asked(),
+                  master));
     }
   }
 
@@ -222,14 +221,13 @@ public final class ClusterInvariants {
       copies
           .of(master.shard())
           .filter(copies::isAppointed)
-          .forEach(
-              successor ->
-                  require(
-                      successor.progress().appliedOffset() >= master.progress().appliedOffset(),
-                      "%s lacks %s bytes that %s had at its handover",
-                      successor,
-                      master.progress().appliedOffset() - successor.progress().appliedOffset(),
-                      master.node()));
+          .forEach(successor ->
+              require(
+                  successor.progress().appliedOffset() >= master.progress().appliedOffset(),
+                  "%s lacks %s bytes that %s had at its handover",
+                  successor,
+                  master.progress().appliedOffset() - successor.progress().appliedOffset(),
+                  master.node()));
     }
   }
 

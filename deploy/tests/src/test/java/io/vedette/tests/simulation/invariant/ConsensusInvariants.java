@@ -95,17 +95,15 @@ final class ConsensusInvariants {
   /** A candidate that has the votes to lead must know all that earlier leaders have committed. */
   void checkCandidates() {
     candidacies.keySet().removeIf(it -> it.epoch() <= committed.version().epoch());
-    candidacies.forEach(
-        (candidate, accepted) ->
-            require(
-                !committed.version().isNewerThan(accepted)
-                    || !isMajority(
-                        voter ->
-                            votes.get(new Ballot(voter, candidate.epoch())) == candidate.voter()),
-                "%s wins epoch %s without knowing %s",
-                candidate.voter().host(),
-                candidate.epoch(),
-                committed.version()));
+    candidacies.forEach((candidate, accepted) ->
+        require(
+            !committed.version().isNewerThan(accepted)
+                || !isMajority(
+                    voter -> votes.get(new Ballot(voter, candidate.epoch())) == candidate.voter()),
+            "%s wins epoch %s without knowing %s",
+            candidate.voter().host(),
+            candidate.epoch(),
+            committed.version()));
   }
 
   private static boolean hasStored(SimSentinel sentinel, TopologyVersion version) {

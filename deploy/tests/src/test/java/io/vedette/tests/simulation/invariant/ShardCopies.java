@@ -41,17 +41,15 @@ record ShardCopies(Topology topology, List<CopyInspector> all) {
   boolean isUnsynced(String name, Predicate<CopyInspector> promise) {
     return topology
         .shard(name)
-        .filter(
-            shard ->
-                of(name)
-                        .filter(
-                            copy ->
-                                shard.voters().contains(copy.node().host())
-                                    && copy.progress().isSyncedWith(shard))
-                        .flatMap(copy -> copy.afterPowerLoss().stream())
-                        .filter(promise.negate())
-                        .count()
-                    >= shard.voters().half())
+        .filter(shard ->
+            of(name)
+                    .filter(copy ->
+                        shard.voters().contains(copy.node().host())
+                            && copy.progress().isSyncedWith(shard))
+                    .flatMap(copy -> copy.afterPowerLoss().stream())
+                    .filter(promise.negate())
+                    .count()
+                >= shard.voters().half())
         .isPresent();
   }
 

@@ -54,9 +54,8 @@ final class TransactionInvariants {
     if (coordinators.getOrDefault(id, 0L) != receiver.incarnation()) {
       copies
           .at(to)
-          .ifPresent(
-              copy ->
-                  inquiries.putIfAbsent(new Inquiry(id, receiver.incarnation()), copy.progress()));
+          .ifPresent(copy ->
+              inquiries.putIfAbsent(new Inquiry(id, receiver.incarnation()), copy.progress()));
     }
   }
 

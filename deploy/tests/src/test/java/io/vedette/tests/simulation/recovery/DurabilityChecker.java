@@ -85,13 +85,12 @@ final class DurabilityChecker {
     }
     step.run();
     exempt.or(locator.missingFrom(holders(), held));
-    filesBefore.forEach(
-        (copy, destroyed) -> {
-          if (snapshots.containsKey(copy)) {
-            destroyed.andNot(locator.inFiles(copy));
-            snapshots.get(copy).andNot(destroyed);
-          }
-        });
+    filesBefore.forEach((copy, destroyed) -> {
+      if (snapshots.containsKey(copy)) {
+        destroyed.andNot(locator.inFiles(copy));
+        snapshots.get(copy).andNot(destroyed);
+      }
+    });
   }
 
   /** Records that the operator has given up the data of a stopped node by removing the node. */

@@ -25,25 +25,23 @@ class FailedSnapshotSimTest {
 
   @Test
   void aLeavingMasterDoesNotHandOverToAFullDisk() {
-    run(
-        () -> {
-          failSave("node-2");
-          assertThat(successorAfterLeave()).isEqualTo("node-3");
-        });
+    run(() -> {
+      failSave("node-2");
+      assertThat(successorAfterLeave()).isEqualTo("node-3");
+    });
   }
 
   @Test
   void aFailedSaveIsRetriedAfterTheDiskIsRepaired() {
-    run(
-        () -> {
-          List<String> saved = new ArrayList<>();
-          cluster.node("node-2").setSnapshotListener(saved::add);
-          failSave("node-2").forEach(Runnable::run);
-          scheduler.runFor(3_000);
-          assertThat(saved).isEmpty();
-          scheduler.runFor(10_000);
-          assertThat(saved).hasSize(1);
-        });
+    run(() -> {
+      List<String> saved = new ArrayList<>();
+      cluster.node("node-2").setSnapshotListener(saved::add);
+      failSave("node-2").forEach(Runnable::run);
+      scheduler.runFor(3_000);
+      assertThat(saved).isEmpty();
+      scheduler.runFor(10_000);
+      assertThat(saved).hasSize(1);
+    });
   }
 
   /** Returns the actions that repair the disk. */

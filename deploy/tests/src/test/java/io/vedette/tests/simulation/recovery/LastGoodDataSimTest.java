@@ -104,11 +104,10 @@ class LastGoodDataSimTest {
     faults = simulation.faults();
 
     RecoverySimulation.Result result =
-        simulation.run(
-            () -> {
-              script.run();
-              simulation.checkRecovery();
-            });
+        simulation.run(() -> {
+          script.run();
+          simulation.checkRecovery();
+        });
 
     assertThat(result.violations()).withFailMessage(() -> result.report(getClass())).isEmpty();
   }

@@ -168,11 +168,10 @@ final class RecoveryFaultInjector {
   private List<Runnable> breakDisk(SimNode node, String action, Consumer<Boolean> setBroken) {
     log.add(action + " the disk of " + node.host());
     setBroken.accept(true);
-    return List.of(
-        () -> {
-          log.add("repair the disk of " + node.host());
-          setBroken.accept(false);
-        });
+    return List.of(() -> {
+      log.add("repair the disk of " + node.host());
+      setBroken.accept(false);
+    });
   }
 
   private List<Runnable> freeze(SimNode node) {
@@ -181,13 +180,12 @@ final class RecoveryFaultInjector {
     }
     log.add("freeze " + node.host());
     node.freeze();
-    return List.of(
-        () -> {
-          if (node.isFrozen()) {
-            log.add("thaw " + node.host());
-            node.thaw();
-          }
-        });
+    return List.of(() -> {
+      if (node.isFrozen()) {
+        log.add("thaw " + node.host());
+        node.thaw();
+      }
+    });
   }
 
   private List<Runnable> isolateMaster() {
@@ -199,11 +197,10 @@ final class RecoveryFaultInjector {
   private List<Runnable> partition(SimNode node, List<SimProcess> processes) {
     log.add("cut " + node.host() + " off from " + SimProcess.hosts(processes));
     Runnable repair = network.partition(node, processes);
-    return List.of(
-        () -> {
-          log.add("reconnect " + node.host());
-          repair.run();
-        });
+    return List.of(() -> {
+      log.add("reconnect " + node.host());
+      repair.run();
+    });
   }
 
   private List<Runnable> lose(SimNode node) {

@@ -134,10 +134,9 @@ final class RecoverySimulation {
 
   void requireHealthy() {
     awaitHealthy(TIMEOUT_MS)
-        .ifPresent(
-            problem -> {
-              throw new SimulationAborted(SimViolation.Kind.NO_RECOVERY, problem);
-            });
+        .ifPresent(problem -> {
+          throw new SimulationAborted(SimViolation.Kind.NO_RECOVERY, problem);
+        });
   }
 
   private void runRounds() {

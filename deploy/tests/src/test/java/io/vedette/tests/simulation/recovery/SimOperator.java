@@ -76,10 +76,8 @@ final class SimOperator {
         shard.copies().stream()
             .filter(Holding::isRunning)
             .max(Holding.AGE)
-            .ifPresent(
-                best ->
-                    request(
-                        sentinel, new OperatorRequest.Promote(shard.name(), best.node(), down)));
+            .ifPresent(best ->
+                request(sentinel, new OperatorRequest.Promote(shard.name(), best.node(), down)));
       }
     }
   }

@@ -121,20 +121,18 @@ class CrashAtEveryCallSimTest {
           byte[] base = bytes(backup.get(files.getFirst().toString()));
           run.append();
           run.begin();
-          run.slip(
-              () -> {
-                FileSlip.DELETE.apply(run.path(AOF), run.path(AOF));
-                Files.createDirectory(run.path(AOF));
-                Files.write(files.getFirst(), base);
-              });
+          run.slip(() -> {
+            FileSlip.DELETE.apply(run.path(AOF), run.path(AOF));
+            Files.createDirectory(run.path(AOF));
+            Files.write(files.getFirst(), base);
+          });
           run.protect(files.getFirst());
           awaitRepair(run);
-          run.slip(
-              () -> {
-                for (Path file : files.subList(1, files.size())) {
-                  Files.write(file, bytes(backup.get(file.toString())));
-                }
-              });
+          run.slip(() -> {
+            for (Path file : files.subList(1, files.size())) {
+              Files.write(file, bytes(backup.get(file.toString())));
+            }
+          });
           assertOnlyNeededFiles(repair(run), true);
           assertThat(loadKeptFiles(run)).isEqualTo(data);
         });

@@ -192,12 +192,11 @@ final class CrashRun {
     limitSpace();
     node.disk()
         .contents()
-        .forEach(
-            (path, content) -> {
-              if (path.contains("/appendonlydir/") && !content.equals(earlier.get(path))) {
-                foreignFiles.put(path, content);
-              }
-            });
+        .forEach((path, content) -> {
+          if (path.contains("/appendonlydir/") && !content.equals(earlier.get(path))) {
+            foreignFiles.put(path, content);
+          }
+        });
     before = restart(node.disk(), crashRecord());
     repairedAfterRewrites = rewrites() + 1;
   }
@@ -265,32 +264,25 @@ final class CrashRun {
     boolean hasAll = isComplete && (isFsyncAlways || !image.isPowerFailure());
     RestartedNode earlier = before;
     Map<String, String> foreign = Map.copyOf(foreignFiles);
-    checks.add(
-        () -> {
-          RestartedNode restarted = restart(image.disk(), record);
-          if (!restarted.serves()) {
-            assertThat(earlier.serves() && !mayRefuse || isComplete)
-                .as("refusal after %s", moment)
-                .isFalse();
-          } else if (hasAll || restarted.isTrusted()) {
-            assertThat(missing(all, restarted)).as("writes lost in %s", moment).isZero();
-          } else {
-            assertThat(missing(earlier.list(), restarted)).as("data lost in %s", moment).isZero();
-            assertThat(
-                    mayStartEmpty
-                        || earlier.serves()
-                        || restarted.list().size() >= INITIAL_ELEMENTS)
-                .as("data in place of a refusal after %s", moment)
-                .isTrue();
-          }
-          foreign.forEach(
-              (path, content) ->
-                  assertThat(
-                          restarted.files().values().stream()
-                              .anyMatch(it -> it.startsWith(content)))
-                      .as("%s is kept after %s, in %s", path, moment, restarted.files().keySet())
-                      .isTrue());
-        });
+    checks.add(() -> {
+      RestartedNode restarted = restart(image.disk(), record);
+      if (!restarted.serves()) {
+        assertThat(earlier.serves() && !mayRefuse || isComplete)
+            .as("refusal after %s", moment)
+            .isFalse();
+      } else if (hasAll || restarted.isTrusted()) {
+        assertThat(missing(all, restarted)).as("writes lost in %s", moment).isZero();
+      } else {
+        assertThat(missing(earlier.list(), restarted)).as("data lost in %s", moment).isZero();
+        assertThat(mayStartEmpty || earlier.serves() || restarted.list().size() >= INITIAL_ELEMENTS)
+            .as("data in place of a refusal after %s", moment)
+            .isTrue();
+      }
+      foreign.forEach((path, content) ->
+          assertThat(restarted.files().values().stream().anyMatch(it -> it.startsWith(content)))
+              .as("%s is kept after %s, in %s", path, moment, restarted.files().keySet())
+              .isTrue());
+    });
   }
 
   private static long missing(List<String> wanted, RestartedNode restarted) {

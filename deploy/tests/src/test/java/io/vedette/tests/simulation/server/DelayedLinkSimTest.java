@@ -62,11 +62,10 @@ class DelayedLinkSimTest {
     assertThat(cluster.shardOf("a").master()).isNotEqualTo(cluster.shardOf("b").master());
     List<SimProcess> hosts = new ArrayList<>(cluster.nodes());
     hosts.addAll(cluster.proxies());
-    hosts.forEach(
-        from ->
-            hosts.stream()
-                .filter(to -> to != from)
-                .forEach(to -> network.delay(from, to, ROUND_TRIP_MS / 2)));
+    hosts.forEach(from ->
+        hosts.stream()
+            .filter(to -> to != from)
+            .forEach(to -> network.delay(from, to, ROUND_TRIP_MS / 2)));
     client = connect();
     for (int i = 0; i < 3; i++) {
       client.call(List.of(transfer(i)), TIMEOUT_MS);

@@ -196,10 +196,9 @@ class ForgottenFenceSimTest {
   }
 
   private void restartReplicaBeforeCommit() {
-    awaitDrop(
-        (_, message) ->
-            message instanceof Propose it
-                && !it.topology().shard(shard.name()).orElseThrow().master().equals(master.host()));
+    awaitDrop((_, message) ->
+        message instanceof Propose it
+            && !it.topology().shard(shard.name()).orElseThrow().master().equals(master.host()));
     restartReplica();
     heal();
     assertThat(cluster.topology().shard(shard.name()).orElseThrow().master())
@@ -207,12 +206,11 @@ class ForgottenFenceSimTest {
   }
 
   private void awaitDrop(BiPredicate<SimProcess, ControlMessage> selected) {
-    network.dropMessages(
-        (to, message) -> {
-          boolean isSelected = selected.test(to, message);
-          hasDropped |= isSelected;
-          return isSelected;
-        });
+    network.dropMessages((to, message) -> {
+      boolean isSelected = selected.test(to, message);
+      hasDropped |= isSelected;
+      return isSelected;
+    });
     await(() -> hasDropped);
   }
 
@@ -225,11 +223,9 @@ class ForgottenFenceSimTest {
   private void reconnectReplica() {
     network.heal();
     long offset = master.replication(shard.name()).writtenOffset();
-    await(
-        () ->
-            master.replication(shard.name()).replicas().attached().stream()
-                .anyMatch(
-                    it -> it.node().equals(restarted.host()) && it.appliedOffset() >= offset));
+    await(() ->
+        master.replication(shard.name()).replicas().attached().stream()
+            .anyMatch(it -> it.node().equals(restarted.host()) && it.appliedOffset() >= offset));
     scheduler.runFor(200);
   }
 

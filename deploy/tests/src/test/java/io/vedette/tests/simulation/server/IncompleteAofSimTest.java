@@ -313,10 +313,9 @@ class IncompleteAofSimTest {
     resynced.slowDownFsyncs(fsyncMs);
     resynced.forceFullSync(shard().name());
     network.reset(it -> it.owner() == resynced && it.remote() == master);
-    await(
-        () ->
-            master.replication(shard().name()).replicas().attached().stream()
-                .anyMatch(it -> it.node().equals(resynced.host()) && it.isRebuildingAof()));
+    await(() ->
+        master.replication(shard().name()).replicas().attached().stream()
+            .anyMatch(it -> it.node().equals(resynced.host()) && it.isRebuildingAof()));
   }
 
   private void recreateMastersAof() {

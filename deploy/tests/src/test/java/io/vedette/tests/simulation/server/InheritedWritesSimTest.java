@@ -55,12 +55,11 @@ class InheritedWritesSimTest {
     assertThat(read).isEmpty();
 
     List<Long> acknowledgedEpochs = new ArrayList<>();
-    network.observe(
-        event -> {
-          if (event.kind() == ProtocolEvent.Kind.REPLICA_ACK && event.sender() == lagging) {
-            acknowledgedEpochs.add(lagging.loadedCopies().getFirst().progress().dataEpoch());
-          }
-        });
+    network.observe(event -> {
+      if (event.kind() == ProtocolEvent.Kind.REPLICA_ACK && event.sender() == lagging) {
+        acknowledgedEpochs.add(lagging.loadedCopies().getFirst().progress().dataEpoch());
+      }
+    });
     lagging.slowDownFsyncs(1_500);
     reconnect.run();
     await(() -> !read.isEmpty());

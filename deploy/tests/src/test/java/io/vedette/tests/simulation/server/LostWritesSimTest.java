@@ -83,14 +83,13 @@ class LostWritesSimTest {
   void aCommitThatTheCoordinatorDeliversAgainIsSkipped() throws IOException {
     start(2, "confirm-writes no");
     List<Shard> participant = new ArrayList<>();
-    network.observe(
-        event -> {
-          if (event.kind() == ProtocolEvent.Kind.COMMIT && participant.isEmpty()) {
-            participant.add(
-                cluster.shardOf(cluster.shardOf("a").name().equals(event.shard()) ? "b" : "a"));
-            cutOffReplicas(participant.getFirst());
-          }
-        });
+    network.observe(event -> {
+      if (event.kind() == ProtocolEvent.Kind.COMMIT && participant.isEmpty()) {
+        participant.add(
+            cluster.shardOf(cluster.shardOf("a").name().equals(event.shard()) ? "b" : "a"));
+        cutOffReplicas(participant.getFirst());
+      }
+    });
     client.send(
         SimRespConnection.transaction(List.of(command("INCR a"), command("INCR b"))), _ -> {});
     await(() -> !participant.isEmpty());

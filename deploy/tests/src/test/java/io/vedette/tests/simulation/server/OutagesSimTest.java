@@ -192,10 +192,8 @@ class OutagesSimTest {
     scheduler.runFor(6_000);
 
     assertThat(List.of(refused, renaming, idle))
-        .extracting(
-            it ->
-                it.hasFailedSince(
-                    cluster.proxies().getFirst().address(), scheduler.nowMs() - 5_000))
+        .extracting(it ->
+            it.hasFailedSince(cluster.proxies().getFirst().address(), scheduler.nowMs() - 5_000))
         .containsExactly(true, false, false);
   }
 

@@ -111,9 +111,8 @@ class ReplicaLeaseSimTest {
     cluster.nodes().forEach(node -> network.partition(node, cluster.sentinels()));
     scheduler.runFor(3_000);
     assertThat(master.holdsLease(shard)).isTrue();
-    network.observe(
-        event ->
-            assertThat(event.message() instanceof FenceAck && master.holdsLease(shard)).isFalse());
+    network.observe(event ->
+        assertThat(event.message() instanceof FenceAck && master.holdsLease(shard)).isFalse());
 
     network.heal();
     network.partition(master, cluster.sentinels());
@@ -188,12 +187,11 @@ class ReplicaLeaseSimTest {
     cluster =
         new SimCluster(
             network, new SimClusterLayout(3, shards, List.of(directives.split(" ")), 1_000));
-    network.dropMessages(
-        (_, message) -> {
-          requests += message instanceof LeaseRequest ? 1 : 0;
-          grants += message instanceof LeaseGrant ? 1 : 0;
-          return false;
-        });
+    network.dropMessages((_, message) -> {
+      requests += message instanceof LeaseRequest ? 1 : 0;
+      grants += message instanceof LeaseGrant ? 1 : 0;
+      return false;
+    });
     host.start();
     cluster.startAll();
     assertThat(cluster.awaitHealthy(TIMEOUT_MS)).isTrue();

@@ -168,16 +168,15 @@ class RestartDuringRecoverySimTest {
   private void runUntilFenced(Endpoint server, List<List<String>> commands) {
     bystanders.expectBusyMasters(
         shard -> shard.name().equals(before.name()) && shard.epoch() == before.epoch());
-    network.dropMessages(
-        (receiver, message) -> {
-          if (leader == null
-              && message instanceof FenceAck ack
-              && ack.shard().equals(before.name())
-              && ack.node().equals(master.host())) {
-            leader = receiver;
-          }
-          return false;
-        });
+    network.dropMessages((receiver, message) -> {
+      if (leader == null
+          && message instanceof FenceAck ack
+          && ack.shard().equals(before.name())
+          && ack.node().equals(master.host())) {
+        leader = receiver;
+      }
+      return false;
+    });
     new SimRespConnection(host, server).send(commands, replies::addAll);
     assertThat(scheduler.stepUntil(() -> leader != null, TIMEOUT_MS)).as("fenced").isTrue();
   }

@@ -33,12 +33,11 @@ final class SimCopyConnection implements SimSocket.Handler, ClientSocket {
     client.session().markActive(copy.wallMs());
     reader
         .read(bytes)
-        .ifPresent(
-            batch -> {
-              SlowCommands.charge(copy.node(), batch);
-              client.offer(batch);
-              copy.tell(new ShardMessage.Input(client));
-            });
+        .ifPresent(batch -> {
+          SlowCommands.charge(copy.node(), batch);
+          client.offer(batch);
+          copy.tell(new ShardMessage.Input(client));
+        });
   }
 
   @Override

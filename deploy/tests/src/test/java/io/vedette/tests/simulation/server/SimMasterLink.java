@@ -114,16 +114,15 @@ final class SimMasterLink
   @Override
   public void tell(MasterLink.Message message) {
     copy.node()
-        .execute(
-            () -> {
-              core.on(message);
-              // A persistence report is an argument of an acknowledgment.
-              if (hasStreamed
-                  && (message instanceof MasterLink.Acknowledge
-                      || message instanceof MasterLink.Report)) {
-                reportStep(ProtocolEvent.Kind.REPLICA_ACK);
-              }
-            });
+        .execute(() -> {
+          core.on(message);
+          // A persistence report is an argument of an acknowledgment.
+          if (hasStreamed
+              && (message instanceof MasterLink.Acknowledge
+                  || message instanceof MasterLink.Report)) {
+            reportStep(ProtocolEvent.Kind.REPLICA_ACK);
+          }
+        });
   }
 
   private void drain() {

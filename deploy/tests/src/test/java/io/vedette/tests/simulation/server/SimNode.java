@@ -489,13 +489,12 @@ public final class SimNode extends SimStatefulProcess {
       copy.onControlMessage(update);
       copy.openPort();
     }
-    copies.forEach(
-        (shard, copy) -> {
-          if (!assigned.contains(shard) && copy.isPortOpen()) {
-            copy.onControlMessage(update);
-            copy.closePort();
-          }
-        });
+    copies.forEach((shard, copy) -> {
+      if (!assigned.contains(shard) && copy.isPortOpen()) {
+        copy.onControlMessage(update);
+        copy.closePort();
+      }
+    });
     announce();
   }
 

@@ -246,11 +246,10 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   public void scheduleFlush() {
     if (!isFlushScheduled) {
       isFlushScheduled = true;
-      execute(
-          () -> {
-            isFlushScheduled = false;
-            core.flush();
-          });
+      execute(() -> {
+        isFlushScheduled = false;
+        core.flush();
+      });
     }
   }
 

@@ -63,11 +63,10 @@ final class SimSnapshotFiles implements SnapshotPorts {
 
     @Override
     public void write(RdbDraft draft) {
-      copy.execute(
-          () -> {
-            finisher.draft(draft);
-            snapshots().onEvent(new SnapshotFileEvent.Written(number, draft));
-          });
+      copy.execute(() -> {
+        finisher.draft(draft);
+        snapshots().onEvent(new SnapshotFileEvent.Written(number, draft));
+      });
     }
 
     @Override

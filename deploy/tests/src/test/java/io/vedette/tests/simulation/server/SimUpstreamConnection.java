@@ -126,14 +126,13 @@ final class SimUpstreamConnection implements UpstreamSocket, SimSocket.Handler {
     if (!isClosed) {
       isClosed = true;
       socket.close();
-      proxy.execute(
-          () -> {
-            if (isReady) {
-              execContext.onSocketLost(this);
-            } else {
-              execContext.onConnectFailed(this);
-            }
-          });
+      proxy.execute(() -> {
+        if (isReady) {
+          execContext.onSocketLost(this);
+        } else {
+          execContext.onConnectFailed(this);
+        }
+      });
     }
   }
 }

@@ -252,11 +252,8 @@ class SlowLogSimTest {
     scheduler.runFor(HEARTBEAT_MS);
     return call(operator, "SLOWLOG GET -1").items().stream()
         .map(Reply::items)
-        .map(
-            entry ->
-                entry.get(5).text()
-                    + ": "
-                    + String.join(" ", SimRespConnection.texts(entry.get(3))))
+        .map(entry ->
+            entry.get(5).text() + ": " + String.join(" ", SimRespConnection.texts(entry.get(3))))
         .toList();
   }
 

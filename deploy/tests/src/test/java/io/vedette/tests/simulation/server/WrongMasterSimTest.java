@@ -50,13 +50,12 @@ class WrongMasterSimTest {
     Shard shard = own.shardOf("a");
     SimNode stranger = other.node(other.shardOf("a").master());
     Map<SimSocket, String> replies = new HashMap<>();
-    network.setReadListener(
-        (socket, bytes) -> {
-          if (socket.remote() == stranger
-              && (own.nodes().contains(socket.owner()) || own.proxies().contains(socket.owner()))) {
-            replies.merge(socket, new String(bytes, StandardCharsets.ISO_8859_1), String::concat);
-          }
-        });
+    network.setReadListener((socket, bytes) -> {
+      if (socket.remote() == stranger
+          && (own.nodes().contains(socket.owner()) || own.proxies().contains(socket.owner()))) {
+        replies.merge(socket, new String(bytes, StandardCharsets.ISO_8859_1), String::concat);
+      }
+    });
 
     network.reuseAddress(shard.masterCopy().endpoint(), other.shardOf("a").masterCopy().endpoint());
     network.reset(socket -> socket.remote() == own.node(shard.master()));
@@ -70,17 +69,15 @@ class WrongMasterSimTest {
     // write.
     boolean isReplaced = !own.shardOf("a").master().equals(shard.master());
     assertThat(own.nodes())
-        .allSatisfy(
-            node ->
-                assertThat(node.lists(shard.name(), List.of("a")).get("a"))
-                    .filteredOn(it -> !isReplaced || !it.equals("held"))
-                    .containsExactly("own"));
+        .allSatisfy(node ->
+            assertThat(node.lists(shard.name(), List.of("a")).get("a"))
+                .filteredOn(it -> !isReplaced || !it.equals("held"))
+                .containsExactly("own"));
     assertThat(SimRespConnection.texts(call(other, "LRANGE a 0 -1"))).containsExactly("other");
     assertThat(replies.values())
         .anyMatch(text -> text.contains("another database"))
-        .allMatch(
-            text ->
-                text.lines().allMatch(line -> "+PONG".startsWith(line) || line.startsWith("-")));
+        .allMatch(text ->
+            text.lines().allMatch(line -> "+PONG".startsWith(line) || line.startsWith("-")));
   }
 
   @Test

@@ -42,16 +42,14 @@ final class SimCalls {
   /** Sends a command to all servers before it waits for their replies. */
   Map<String, Reply> callEach(Map<String, Endpoint> servers, List<String> command) {
     Map<String, Reply> replies = new HashMap<>();
-    servers.forEach(
-        (name, server) ->
-            connection(server).send(List.of(command), all -> replies.put(name, all.getFirst())));
+    servers.forEach((name, server) ->
+        connection(server).send(List.of(command), all -> replies.put(name, all.getFirst())));
     caller.scheduler().runUntil(() -> replies.size() == servers.size(), TIMEOUT_MS);
-    servers.forEach(
-        (name, server) -> {
-          if (replies.putIfAbsent(name, new Reply.Failure("TIMEOUT no reply")) == null) {
-            connections.remove(server).close();
-          }
-        });
+    servers.forEach((name, server) -> {
+      if (replies.putIfAbsent(name, new Reply.Failure("TIMEOUT no reply")) == null) {
+        connections.remove(server).close();
+      }
+    });
     return Map.copyOf(replies);
   }
 

@@ -58,13 +58,12 @@ record SimStorage(NavigableMap<String, byte[]> files, String prefix, BooleanSupp
     SortedMap<String, Long> sizes = new TreeMap<>();
     files
         .subMap(prefix, prefix + Character.MAX_VALUE)
-        .forEach(
-            (path, bytes) -> {
-              int end = path.indexOf('/', prefix.length()) + 1;
-              sizes.put(
-                  path.substring(prefix.length(), end == 0 ? path.length() : end),
-                  end == 0 ? bytes.length : 0L);
-            });
+        .forEach((path, bytes) -> {
+          int end = path.indexOf('/', prefix.length()) + 1;
+          sizes.put(
+              path.substring(prefix.length(), end == 0 ? path.length() : end),
+              end == 0 ? bytes.length : 0L);
+        });
     return sizes;
   }
 

@@ -35,17 +35,16 @@ final class AppendChecker {
       transaction.appends().forEach((key, value) -> keyOfValue.put(value, key));
       transaction.appends().values().forEach(value -> writers.put(value, transaction.operation()));
     }
-    lists.forEach(
-        (key, values) -> {
-          for (int i = 0; i < values.size(); i++) {
-            String value = values.get(i);
-            if (positions.put(value, i) != null || !key.equals(keyOfValue.get(value))) {
-              report(
-                  SimViolation.Kind.DUPLICATED_WRITE,
-                  key + " has an extra " + value + " of " + writers.get(value));
-            }
-          }
-        });
+    lists.forEach((key, values) -> {
+      for (int i = 0; i < values.size(); i++) {
+        String value = values.get(i);
+        if (positions.put(value, i) != null || !key.equals(keyOfValue.get(value))) {
+          report(
+              SimViolation.Kind.DUPLICATED_WRITE,
+              key + " has an extra " + value + " of " + writers.get(value));
+        }
+      }
+    });
     transactions.forEach(transaction -> checkEffects(transaction, isLossless));
     if (isLossless && !hasViolation) {
       transactions.forEach(this::checkResults);
@@ -73,25 +72,23 @@ final class AppendChecker {
   private void checkResults(ListTransaction transaction) {
     transaction
         .reads()
-        .forEach(
-            (key, read) -> {
-              List<String> list = lists.get(key);
-              if (read.size() > list.size() || !list.subList(0, read.size()).equals(read)) {
-                report(
-                    SimViolation.Kind.NOT_SERIALIZABLE,
-                    transaction.operation() + " read " + read + ", but " + key + " is " + list);
-              }
-            });
+        .forEach((key, read) -> {
+          List<String> list = lists.get(key);
+          if (read.size() > list.size() || !list.subList(0, read.size()).equals(read)) {
+            report(
+                SimViolation.Kind.NOT_SERIALIZABLE,
+                transaction.operation() + " read " + read + ", but " + key + " is " + list);
+          }
+        });
     transaction
         .lengths()
-        .forEach(
-            (key, length) -> {
-              if (positions.get(transaction.appends().get(key)) != length - 1) {
-                report(
-                    SimViolation.Kind.NOT_SERIALIZABLE,
-                    transaction.operation() + " got the wrong length " + length + " for " + key);
-              }
-            });
+        .forEach((key, length) -> {
+          if (positions.get(transaction.appends().get(key)) != length - 1) {
+            report(
+                SimViolation.Kind.NOT_SERIALIZABLE,
+                transaction.operation() + " got the wrong length " + length + " for " + key);
+          }
+        });
   }
 
   private void checkOrder() {
@@ -105,15 +102,14 @@ final class AppendChecker {
       SimOperation operation = transaction.operation();
       transaction
           .reads()
-          .forEach(
-              (key, read) -> {
-                if (!read.isEmpty()) {
-                  graph.require(writers.get(read.getLast()), operation);
-                }
-                if (read.size() < lists.get(key).size()) {
-                  graph.require(operation, writers.get(lists.get(key).get(read.size())));
-                }
-              });
+          .forEach((key, read) -> {
+            if (!read.isEmpty()) {
+              graph.require(writers.get(read.getLast()), operation);
+            }
+            if (read.size() < lists.get(key).size()) {
+              graph.require(operation, writers.get(lists.get(key).get(read.size())));
+            }
+          });
     }
     graph.requireRealTimeOrder(transactions.stream().map(ListTransaction::operation).toList());
     graph

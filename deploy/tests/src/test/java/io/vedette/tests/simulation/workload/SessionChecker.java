@@ -57,12 +57,11 @@ final class SessionChecker {
         }
       }
     }
-    known.forEach(
-        (key, values) -> {
-          if (isLossless && !new HashSet<>(lists.get(key)).containsAll(values)) {
-            report.accept(SimViolation.Kind.LOST_WRITE, key + " lost some of " + values);
-          }
-        });
+    known.forEach((key, values) -> {
+      if (isLossless && !new HashSet<>(lists.get(key)).containsAll(values)) {
+        report.accept(SimViolation.Kind.LOST_WRITE, key + " lost some of " + values);
+      }
+    });
   }
 
   private void checkRead(Read read, Set<String> earlier, List<String> last, boolean isLossless) {

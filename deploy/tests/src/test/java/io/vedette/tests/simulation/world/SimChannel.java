@@ -99,12 +99,11 @@ public final class SimChannel extends AbstractChannel implements SimSocket.Handl
     channel.socket = loop.process().network().connect(loop.process(), address, channel);
     channel
         .closeFuture()
-        .addListener(
-            _ -> {
-              if (!channel.isConnected) {
-                loop.execute(() -> handler.onConnectFailed("cannot connect to " + address));
-              }
-            });
+        .addListener(_ -> {
+          if (!channel.isConnected) {
+            loop.execute(() -> handler.onConnectFailed("cannot connect to " + address));
+          }
+        });
     return channel;
   }
 

@@ -272,13 +272,12 @@ public final class SimSocket {
       }
       case DATA -> {
         network.onRead(this, bytes);
-        notifyOwner(
-            () -> {
-              if (!handler.buffersInput()) {
-                markRead(bytes.length);
-              }
-              handler.onBytes(bytes);
-            });
+        notifyOwner(() -> {
+          if (!handler.buffersInput()) {
+            markRead(bytes.length);
+          }
+          handler.onBytes(bytes);
+        });
       }
       case REFUSE -> end(End.REFUSED);
       case CLOSE -> end(End.CLOSED);
@@ -302,13 +301,12 @@ public final class SimSocket {
   private void end(End end) {
     if (state != State.CLOSED) {
       markClosed();
-      notifyOwner(
-          () -> {
-            // The server side has no handler if the request to connect never arrived.
-            if (handler != null) {
-              handler.onEnd(end);
-            }
-          });
+      notifyOwner(() -> {
+        // The server side has no handler if the request to connect never arrived.
+        if (handler != null) {
+          handler.onEnd(end);
+        }
+      });
     }
   }
 
@@ -318,12 +316,11 @@ public final class SimSocket {
   }
 
   private void notifyOwner(Runnable event) {
-    owner.execute(
-        () -> {
-          if (!isClosedByOwner) {
-            event.run();
-          }
-        });
+    owner.execute(() -> {
+      if (!isClosedByOwner) {
+        event.run();
+      }
+    });
   }
 
   private String describe(Kind kind, byte[] bytes) {

@@ -164,12 +164,11 @@ final class MultiShardPop {
         // Until the client blocks, these keys keep their priority: they may have elements.
         awaited &= !waits;
         offered = -1;
-        later(
-            () -> {
-              if (shardProbes.remove(this)) {
-                look(keys);
-              }
-            });
+        later(() -> {
+          if (shardProbes.remove(this)) {
+            look(keys);
+          }
+        });
         decide();
       }
     }
@@ -218,12 +217,11 @@ final class MultiShardPop {
       byShard.computeIfAbsent(world.shardOf(key), _ -> new ArrayList<>()).add(key);
     }
     List<Look> begun = new ArrayList<>();
-    byShard.forEach(
-        (shard, its) -> {
-          Look look = new Look(shard, its.stream().mapToInt(Integer::intValue).toArray());
-          look.awaited = !world.isSilent(shard);
-          begun.add(look);
-        });
+    byShard.forEach((shard, its) -> {
+      Look look = new Look(shard, its.stream().mapToInt(Integer::intValue).toArray());
+      look.awaited = !world.isSilent(shard);
+      begun.add(look);
+    });
     shardProbes.addAll(begun);
     for (Look look : begun) {
       look.end = world.look(look.shard, look.keys, look);

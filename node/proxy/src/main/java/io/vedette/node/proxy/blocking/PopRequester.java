@@ -94,11 +94,10 @@ final class PopRequester extends VirtualClient implements MultiShardPop.World {
   public void take(int shard, int[] keys, Runnable endOffer) {
     PendingCommand part = part(Kind.WRITE);
     if (command.moves()) {
-      part.replyTo(
-          (_, bytes, from, to) -> {
-            endOffer.run();
-            onMove(bytes, from, to);
-          });
+      part.replyTo((_, bytes, from, to) -> {
+        endOffer.run();
+        onMove(bytes, from, to);
+      });
       core.across().run(session, part, new CrossShardCommands(command.whole(), true));
       return;
     }

@@ -61,12 +61,11 @@ final class ClientWait {
     if (taken == NONE) {
       return false;
     }
-    loop.execute(
-        () -> {
-          if (location != null) {
-            location.interruptWait(taken, byError);
-          }
-        });
+    loop.execute(() -> {
+      if (location != null) {
+        location.interruptWait(taken, byError);
+      }
+    });
     return true;
   }
 }

@@ -107,9 +107,8 @@ public final class KnownShards {
       if (written.wroteTo(sourceShard)) {
         successorShards.stream()
             .mapToObj(this::get)
-            .forEach(
-                heir ->
-                    written.inherit(heir, written.hasLost(sourceShard) || written.hasLost(heir)));
+            .forEach(heir ->
+                written.inherit(heir, written.hasLost(sourceShard) || written.hasLost(heir)));
       }
     }
   }

@@ -153,10 +153,9 @@ public final class SessionOutput {
 
   /** Discards all buffered and future replies. */
   void close() {
-    replies.close(
-        held ->
-            UndeliveredPops.onDiscarded(
-                session, held, held.slot().reply(), 0, held.slot().reply().length));
+    replies.close(held ->
+        UndeliveredPops.onDiscarded(
+            session, held, held.slot().reply(), 0, held.slot().reply().length));
   }
 
   private void onAnswered(PendingCommand pending) {

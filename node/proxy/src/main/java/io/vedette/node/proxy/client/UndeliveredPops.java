@@ -74,14 +74,13 @@ final class UndeliveredPops {
         core.pool()
             .take(new InternalRequester(core, session.protocol(), session.written()), Kind.WRITE);
     write.request().setDb(db);
-    write.replyTo(
-        (_, reply, from, to) -> {
-          if (reply[from] == '-') {
-            LOG.warn(
-                "Could not put back elements that were popped for a disconnected client: {}",
-                new String(reply, from + 1, to - from - 3, StandardCharsets.UTF_8));
-          }
-        });
+    write.replyTo((_, reply, from, to) -> {
+      if (reply[from] == '-') {
+        LOG.warn(
+            "Could not put back elements that were popped for a disconnected client: {}",
+            new String(reply, from + 1, to - from - 3, StandardCharsets.UTF_8));
+      }
+    });
     byte[] key = command[1];
     byte[] request = CommandText.ofBytes(command);
     write.submit(

@@ -131,25 +131,23 @@ public final class WatchConnections {
     PendingCommand place = session.begin(Kind.READ, 0);
     int[] missing = {wanted.size()};
     byte[][] answer = {OK};
-    wanted.forEach(
-        (shard, names) -> {
-          byte[][] words = new byte[names.size() + 1][];
-          words[0] = "WATCH".getBytes(StandardCharsets.US_ASCII);
-          for (int i = 0; i < names.size(); i++) {
-            words[i + 1] = names.get(i);
-          }
-          byte[] request = CommandText.ofBytes(words);
-          PendingCommand part = core.pool().take(session, Kind.WATCH);
-          part.request().setDb(place.request().db());
-          part.replyTo(
-              (_, bytes, from, to) -> {
-                answer[0] = bytes[from] == '-' ? Arrays.copyOfRange(bytes, from, to) : answer[0];
-                if (--missing[0] == 0) {
-                  place.answer(answer[0]);
-                }
-              });
-          part.submit(upstreams.get(core.shard(shard)), request, 0, request.length);
-        });
+    wanted.forEach((shard, names) -> {
+      byte[][] words = new byte[names.size() + 1][];
+      words[0] = "WATCH".getBytes(StandardCharsets.US_ASCII);
+      for (int i = 0; i < names.size(); i++) {
+        words[i + 1] = names.get(i);
+      }
+      byte[] request = CommandText.ofBytes(words);
+      PendingCommand part = core.pool().take(session, Kind.WATCH);
+      part.request().setDb(place.request().db());
+      part.replyTo((_, bytes, from, to) -> {
+        answer[0] = bytes[from] == '-' ? Arrays.copyOfRange(bytes, from, to) : answer[0];
+        if (--missing[0] == 0) {
+          place.answer(answer[0]);
+        }
+      });
+      part.submit(upstreams.get(core.shard(shard)), request, 0, request.length);
+    });
   }
 
   void unwatch() {

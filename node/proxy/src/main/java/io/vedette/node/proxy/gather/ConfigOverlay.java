@@ -45,10 +45,9 @@ public final class ConfigOverlay extends Gather {
   void finish(ReplyBuffer out) {
     all.putAll(own);
     out.map(all.size());
-    all.forEach(
-        (name, value) -> {
-          out.bulk(name);
-          out.bulk(value.getBytes(StandardCharsets.ISO_8859_1));
-        });
+    all.forEach((name, value) -> {
+      out.bulk(name);
+      out.bulk(value.getBytes(StandardCharsets.ISO_8859_1));
+    });
   }
 }

@@ -201,14 +201,13 @@ final class DiagnosticsGathers {
     @Override
     void finish(ReplyBuffer out) {
       out.array(events.size());
-      events.forEach(
-          (name, event) -> {
-            out.array(4);
-            out.bulk(name);
-            out.integer(event.time());
-            out.integer(event.latestMs());
-            out.integer(event.worstMs());
-          });
+      events.forEach((name, event) -> {
+        out.array(4);
+        out.bulk(name);
+        out.integer(event.time());
+        out.integer(event.latestMs());
+        out.integer(event.worstMs());
+      });
     }
   }
 }

@@ -96,10 +96,9 @@ final class HotKeysMerge extends Gather {
     keys.entrySet().stream()
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
         .limit(count)
-        .forEach(
-            each -> {
-              out.bulk(RespArrayBuilder.bytes(each.getKey()));
-              out.integer(each.getValue());
-            });
+        .forEach(each -> {
+          out.bulk(RespArrayBuilder.bytes(each.getKey()));
+          out.integer(each.getValue());
+        });
   }
 }

@@ -111,13 +111,11 @@ public final class InfoMerge {
   /** Returns the sections and their fields in order. The caller may modify them. */
   public Map<String, Map<String, String>> sections() {
     for (Map<String, String> section : sections.values()) {
-      section.replaceAll(
-          (name, value) ->
-              name.endsWith(HUMAN)
-                  ? HumanSize.of(
-                      Long.parseLong(
-                          section.get(name.substring(0, name.length() - HUMAN.length()))))
-                  : value);
+      section.replaceAll((name, value) ->
+          name.endsWith(HUMAN)
+              ? HumanSize.of(
+                  Long.parseLong(section.get(name.substring(0, name.length() - HUMAN.length()))))
+              : value);
     }
     return sections;
   }
@@ -125,12 +123,10 @@ public final class InfoMerge {
   /** Formats sections as INFO output. */
   public static String text(Map<String, ? extends Map<String, ?>> sections) {
     StringBuilder text = new StringBuilder();
-    sections.forEach(
-        (title, fields) -> {
-          text.append(text.isEmpty() ? "# " : "\r\n# ").append(title).append("\r\n");
-          fields.forEach(
-              (name, value) -> text.append(name).append(':').append(value).append("\r\n"));
-        });
+    sections.forEach((title, fields) -> {
+      text.append(text.isEmpty() ? "# " : "\r\n# ").append(title).append("\r\n");
+      fields.forEach((name, value) -> text.append(name).append(':').append(value).append("\r\n"));
+    });
     return text.toString();
   }
 

@@ -53,21 +53,20 @@ final class LatencyHistogramMerge extends Gather {
   @Override
   void finish(ReplyBuffer out) {
     out.map(calls.size());
-    calls.forEach(
-        (command, count) -> {
-          out.bulk(command);
-          out.map(2);
-          out.bulk("calls");
-          out.integer(count);
-          out.bulk("histogram_usec");
-          Map<Long, Long> buckets = callsByMicros.get(command);
-          out.map(buckets.size());
-          long within = 0;
-          for (Map.Entry<Long, Long> bucket : buckets.entrySet()) {
-            within += bucket.getValue();
-            out.integer(bucket.getKey());
-            out.integer(within);
-          }
-        });
+    calls.forEach((command, count) -> {
+      out.bulk(command);
+      out.map(2);
+      out.bulk("calls");
+      out.integer(count);
+      out.bulk("histogram_usec");
+      Map<Long, Long> buckets = callsByMicros.get(command);
+      out.map(buckets.size());
+      long within = 0;
+      for (Map.Entry<Long, Long> bucket : buckets.entrySet()) {
+        within += bucket.getValue();
+        out.integer(bucket.getKey());
+        out.integer(within);
+      }
+    });
   }
 }

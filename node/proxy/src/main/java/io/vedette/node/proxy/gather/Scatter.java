@@ -347,14 +347,13 @@ public final class Scatter {
     for (int i = 0; i < asked.size(); i++) {
       ShardState shard = asked.get(i);
       PendingCommand part = gather.part(i, Kind.READ, 0);
-      part.replyTo(
-          (index, reply, from, to) -> {
-            if (reply[from] == '-') {
-              // WAIT must not count replicas for a write that the shard may not have.
-              gather.client().written().inherit(shard, true);
-            }
-            gather.onPart(index, reply, from, to);
-          });
+      part.replyTo((index, reply, from, to) -> {
+        if (reply[from] == '-') {
+          // WAIT must not count replicas for a write that the shard may not have.
+          gather.client().written().inherit(shard, true);
+        }
+        gather.onPart(index, reply, from, to);
+      });
       part.submit(session.sharedUpstream(shard), request, 0, request.length);
     }
   }
@@ -409,21 +408,20 @@ public final class Scatter {
             .take(
                 new InternalRequester(core, session.protocol(), new UnconfirmedWrites(), session),
                 Kind.READ);
-    probe.replyTo(
-        (_, reply, from, _) -> {
-          if (reply[from] != '-') {
-            session.crossShard.clearUnapplied();
-          }
-          if (hasGivenUp[0]) {
-            return;
-          }
-          cancelTimer.run();
-          if (session.crossShard.hasUnapplied()) {
-            giveUp.run();
-          } else {
-            awaitRemaining(session, place, durable, number, sinceMs);
-          }
-        });
+    probe.replyTo((_, reply, from, _) -> {
+      if (reply[from] != '-') {
+        session.crossShard.clearUnapplied();
+      }
+      if (hasGivenUp[0]) {
+        return;
+      }
+      cancelTimer.run();
+      if (session.crossShard.hasUnapplied()) {
+        giveUp.run();
+      } else {
+        awaitRemaining(session, place, durable, number, sinceMs);
+      }
+    });
     probeUnapplied(session, probe);
   }
 

@@ -98,11 +98,10 @@ final class ProxyConfigCommands {
     if (areAllProxySettings) {
       ReplyBuffer out = call.out();
       out.map(found.size());
-      found.forEach(
-          (name, value) -> {
-            out.bulk(name);
-            out.bulk(value);
-          });
+      found.forEach((name, value) -> {
+        out.bulk(name);
+        out.bulk(value);
+      });
     } else {
       ConfigOverlay.ask(core, call.session(), request(call), found);
     }
@@ -190,16 +189,13 @@ final class ProxyConfigCommands {
 
   private void listOverrides(LocalCall call) {
     Map<String, String> found =
-        own.overrides(
-            name ->
-                databaseDirectives.nameOf(name).isPresent()
-                    || BackupQueries.SETTINGS.contains(name));
+        own.overrides(name ->
+            databaseDirectives.nameOf(name).isPresent() || BackupQueries.SETTINGS.contains(name));
     call.out().map(found.size());
-    found.forEach(
-        (name, value) -> {
-          call.out().bulk(name);
-          call.out().bulk(value.getBytes(StandardCharsets.ISO_8859_1));
-        });
+    found.forEach((name, value) -> {
+      call.out().bulk(name);
+      call.out().bulk(value.getBytes(StandardCharsets.ISO_8859_1));
+    });
   }
 
   private void unset(LocalCall call) {

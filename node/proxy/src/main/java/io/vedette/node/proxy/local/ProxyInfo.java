@@ -100,11 +100,9 @@ final class ProxyInfo {
       }
       case "clients" -> addClientCounts(fields);
       case "memory" ->
-          ProxyMetrics.BUFFERS.forEach(
-              kind ->
-                  fields.put(
-                      "proxy_mem_" + kind.label().replace("proxy_", ""),
-                      core.ledger().bytes(kind)));
+          ProxyMetrics.BUFFERS.forEach(kind ->
+              fields.put(
+                  "proxy_mem_" + kind.label().replace("proxy_", ""), core.ledger().bytes(kind)));
       case "persistence" -> {
         if (core.routing().shards() == 0) {
           fields.put("loading", 1);
@@ -113,11 +111,10 @@ final class ProxyInfo {
             .clients()
             .runningSave()
             .heldLastSaveSeconds()
-            .ifPresent(
-                time -> {
-                  fields.put("rdb_bgsave_in_progress", 1);
-                  fields.put("rdb_last_save_time", time);
-                });
+            .ifPresent(time -> {
+              fields.put("rdb_bgsave_in_progress", 1);
+              fields.put("rdb_last_save_time", time);
+            });
       }
       case "stats" -> {
         fields.put("total_connections_received", processInfo.clients().accepted());
@@ -144,16 +141,15 @@ final class ProxyInfo {
         core.routing()
             .topology()
             .shards()
-            .forEach(
-                shard ->
-                    fields.put(
-                        shard.name(),
-                        "slots="
-                            + shard.slots()
-                            + ",epoch="
-                            + shard.epoch()
-                            + ",master="
-                            + shard.masterCopy().endpoint()));
+            .forEach(shard ->
+                fields.put(
+                    shard.name(),
+                    "slots="
+                        + shard.slots()
+                        + ",epoch="
+                        + shard.epoch()
+                        + ",master="
+                        + shard.masterCopy().endpoint()));
       }
       case "cluster" -> fields.put("cluster_enabled", 0);
       default -> throw new IllegalArgumentException(section);

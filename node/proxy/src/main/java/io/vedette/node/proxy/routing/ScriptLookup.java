@@ -85,13 +85,11 @@ final class ScriptLookup {
                 new InternalRequester(core, session.protocol(), new UnconfirmedWrites()),
                 Kind.READ);
     show.request().setDb(session.db());
-    show.replyTo(
-        (_, reply, from, to) -> {
-          if (reply[from] == '$') {
-            core.scripts()
-                .learn(Arrays.copyOfRange(reply, ReplyBytes.afterLine(reply, from), to - 2));
-          }
-        });
+    show.replyTo((_, reply, from, to) -> {
+      if (reply[from] == '$') {
+        core.scripts().learn(Arrays.copyOfRange(reply, ReplyBytes.afterLine(reply, from), to - 2));
+      }
+    });
     byte[] request = CommandText.of("SCRIPT", "SHOW", digest);
     show.submit(session.sharedUpstream(core.shard(shard)), request, 0, request.length);
   }

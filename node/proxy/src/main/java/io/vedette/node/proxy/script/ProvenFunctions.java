@@ -56,13 +56,12 @@ public final class ProvenFunctions {
             name, known != null && known.access() == access ? known : new FunctionProof(access));
       }
     }
-    proofs.forEach(
-        (name, proof) -> {
-          if (updated.get(name) != proof) {
-            proof.revoke();
-            revocationCount++;
-          }
-        });
+    proofs.forEach((name, proof) -> {
+      if (updated.get(name) != proof) {
+        proof.revoke();
+        revocationCount++;
+      }
+    });
     proofs = updated;
   }
 }

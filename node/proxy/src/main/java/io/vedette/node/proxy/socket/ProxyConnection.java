@@ -187,11 +187,10 @@ sealed class ProxyConnection extends ClientChannelHandler implements ClientOutpu
   private void inLoop(Runnable task) {
     channel
         .eventLoop()
-        .execute(
-            () -> {
-              loop.updateClock();
-              task.run();
-            });
+        .execute(() -> {
+          loop.updateClock();
+          task.run();
+        });
   }
 
   @Override

@@ -171,11 +171,10 @@ class ProxyLoop implements ProxyCore.Shell {
     settings.setSentinelClient(
         new SentinelClient(database.queries(), processInfo.config().sentinels())::ask);
     settings.setDelivery(() -> deliver(database.settings()));
-    loop.execute(
-        () -> {
-          users.setChangePublisher(database.users()::publish);
-          users.setDelivery(() -> deliver(database.users()));
-        });
+    loop.execute(() -> {
+      users.setChangePublisher(database.users()::publish);
+      users.setDelivery(() -> deliver(database.users()));
+    });
     database.users().subscribe(loop, this::applyUsers);
   }
 
@@ -222,15 +221,14 @@ class ProxyLoop implements ProxyCore.Shell {
 
   /** May be called from any thread. */
   void onTopology(Topology topology) {
-    loop.execute(
-        () -> {
-          updateClock();
-          if (!hasTopology) {
-            hasTopology = true;
-            List.copyOf(clients).forEach(ProxyConnection::closeIfDenied);
-          }
-          core.onTopology(topology);
-        });
+    loop.execute(() -> {
+      updateClock();
+      if (!hasTopology) {
+        hasTopology = true;
+        List.copyOf(clients).forEach(ProxyConnection::closeIfDenied);
+      }
+      core.onTopology(topology);
+    });
   }
 
   /** Returns the shards whose masters did not answer the last probe. Thread-safe. */
@@ -292,11 +290,10 @@ class ProxyLoop implements ProxyCore.Shell {
 
   @Override
   public void execute(Runnable task) {
-    loop.execute(
-        () -> {
-          updateClock();
-          task.run();
-        });
+    loop.execute(() -> {
+      updateClock();
+      task.run();
+    });
   }
 
   @Override
@@ -425,12 +422,11 @@ class ProxyLoop implements ProxyCore.Shell {
    */
   Future<Void> drainClients(long idleOverMs, SocketHandoffChannel way) {
     Promise<Void> gone = loop.newPromise();
-    loop.execute(
-        () -> {
-          updateClock();
-          long maxIdleClosesPerTick = 1 + clients.size() * TICK_MS / Math.max(TICK_MS, idleOverMs);
-          drainClients(new HandoffSender(maxIdleClosesPerTick, way, core.nowMs()), gone);
-        });
+    loop.execute(() -> {
+      updateClock();
+      long maxIdleClosesPerTick = 1 + clients.size() * TICK_MS / Math.max(TICK_MS, idleOverMs);
+      drainClients(new HandoffSender(maxIdleClosesPerTick, way, core.nowMs()), gone);
+    });
     return gone;
   }
 

@@ -380,23 +380,21 @@ public final class ProxyPort implements AutoCloseable {
     FamilyLatencies times = new FamilyLatencies();
     return CompletableFuture.allOf(
             loops.entrySet().stream()
-                .map(
-                    loop ->
-                        CompletableFuture.runAsync(
-                            () -> {
-                              ProxyCore core = loop.getValue().core();
-                              parked.add(core.bufferLimit().bytes());
-                              synchronized (times) {
-                                core.replyLatencies().addTo(times);
-                              }
-                            },
-                            loop.getKey()))
+                .map(loop ->
+                    CompletableFuture.runAsync(
+                        () -> {
+                          ProxyCore core = loop.getValue().core();
+                          parked.add(core.bufferLimit().bytes());
+                          synchronized (times) {
+                            core.replyLatencies().addTo(times);
+                          }
+                        },
+                        loop.getKey()))
                 .toArray(CompletableFuture[]::new))
-        .thenApply(
-            _ -> {
-              ProxyMetrics.report(out, processInfo, topology, parked.sum(), times);
-              return out;
-            });
+        .thenApply(_ -> {
+          ProxyMetrics.report(out, processInfo, topology, parked.sum(), times);
+          return out;
+        });
   }
 
   /** Connects the proxy to the database-wide ACL users and settings. */

@@ -123,15 +123,14 @@ final class ForwardingWaits {
     carrier.addInternal(
         Kind.UNBLOCK,
         CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.PAUSE_FORWARDING, id, timeoutMs));
-    gate.afterOpen(
-        () -> {
-          pauses.remove(gate);
-          if (!carrier.isRetired()) {
-            carrier.addInternal(
-                Kind.UNBLOCK,
-                CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.RESUME_FORWARDING, id));
-          }
-        });
+    gate.afterOpen(() -> {
+      pauses.remove(gate);
+      if (!carrier.isRetired()) {
+        carrier.addInternal(
+            Kind.UNBLOCK,
+            CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.RESUME_FORWARDING, id));
+      }
+    });
   }
 
   /** Called when the connection drops its own requests, whether or not it has sent them. */

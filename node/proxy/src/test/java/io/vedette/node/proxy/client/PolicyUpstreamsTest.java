@@ -31,9 +31,8 @@ class PolicyUpstreamsTest {
 
   private ProxyHarness.FakeLink link(ConfirmPolicy policy) {
     return proxy.links.stream()
-        .filter(
-            link ->
-                link.upstream instanceof UpstreamConnection upstream && upstream.policy() == policy)
+        .filter(link ->
+            link.upstream instanceof UpstreamConnection upstream && upstream.policy() == policy)
         .reduce((first, second) -> second)
         .orElseThrow();
   }

@@ -308,11 +308,10 @@ class QueuedCommandsTest {
     @Override
     public void run(ProxySession session, PendingCommand pending, CrossShardCommands joint) {
       assertThat(proxy.core.shards().all())
-          .allMatch(
-              shard ->
-                  session.sharedUpstream(shard).inFlightCount()
-                          + session.sharedUpstream(shard).unsentCount()
-                      == 0);
+          .allMatch(shard ->
+              session.sharedUpstream(shard).inFlightCount()
+                      + session.sharedUpstream(shard).unsentCount()
+                  == 0);
       part = pending;
       commands = joint;
     }

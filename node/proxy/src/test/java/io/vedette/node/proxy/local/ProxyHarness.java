@@ -255,10 +255,9 @@ public final class ProxyHarness implements ProxyCore.Shell {
   /** Returns the newest Pub/Sub connection to the given shard. */
   public FakeLink messages(int shard) {
     return links.stream()
-        .filter(
-            link ->
-                link.upstream instanceof SubscriptionConnection
-                    && link.upstream.shard().index() == shard)
+        .filter(link ->
+            link.upstream instanceof SubscriptionConnection
+                && link.upstream.shard().index() == shard)
         .reduce((first, second) -> second)
         .orElseThrow();
   }

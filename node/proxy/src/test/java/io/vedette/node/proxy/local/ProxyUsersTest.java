@@ -131,11 +131,10 @@ class ProxyUsersTest {
     List<CompletableFuture<Void>> deliveries = new ArrayList<>();
     proxy
         .users()
-        .setDelivery(
-            () -> {
-              deliveries.add(new CompletableFuture<>());
-              return deliveries.getLast();
-            });
+        .setDelivery(() -> {
+          deliveries.add(new CompletableFuture<>());
+          return deliveries.getLast();
+        });
 
     operator.send("ACL SETUSER a", "ACL SETUSER b nonsense", "ACL DELUSER a");
     assertThat(deliveries).hasSize(2);

@@ -69,12 +69,9 @@ class CommandReferenceTest {
       }
     }
     StringBuilder rows = new StringBuilder();
-    groups.forEach(
-        (group, byRoute) ->
-            byRoute.forEach(
-                (route, names) ->
-                    rows.append(
-                        "| " + group + " | " + String.join(" ", names) + " | " + route + " |\n")));
+    groups.forEach((group, byRoute) ->
+        byRoute.forEach((route, names) ->
+            rows.append("| " + group + " | " + String.join(" ", names) + " | " + route + " |\n")));
     return rows.toString();
   }
 

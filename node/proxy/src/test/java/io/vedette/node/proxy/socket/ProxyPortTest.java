@@ -310,11 +310,10 @@ class ProxyPortTest {
       young.listenForTakeover();
       HandoffReceiver.expect(acceptor.get(), young);
       FutureTask<Void> ending =
-          new FutureTask<>(
-              () -> {
-                old.closeAfterTakeover();
-                return null;
-              });
+          new FutureTask<>(() -> {
+            old.closeAfterTakeover();
+            return null;
+          });
       Thread.ofPlatform().start(ending);
       await().until(() -> !young.clients().isEmpty());
       assertThat(client.ask("CLIENT GETNAME")).isEqualTo("somebody");

@@ -24,17 +24,16 @@ public final class BacklogActor {
 
   /** Creates an actor that immediately reports whether the files contain the range. */
   public static Behavior<Command> create(BacklogRange range, Consumer<BacklogEvent> shard) {
-    return Behaviors.setup(
-        _ -> {
-          try {
-            AofBacklogReader files = AofBacklogReader.open(range);
-            shard.accept(new BacklogEvent.Covered(range.reader()));
-            return reading(range, files, shard);
-          } catch (IOException | RuntimeException | Error e) {
-            shard.accept(failed(range, e));
-            return Behaviors.stopped();
-          }
-        });
+    return Behaviors.setup(_ -> {
+      try {
+        AofBacklogReader files = AofBacklogReader.open(range);
+        shard.accept(new BacklogEvent.Covered(range.reader()));
+        return reading(range, files, shard);
+      } catch (IOException | RuntimeException | Error e) {
+        shard.accept(failed(range, e));
+        return Behaviors.stopped();
+      }
+    });
   }
 
   private static BacklogEvent failed(BacklogRange range, Throwable e) {

@@ -73,11 +73,10 @@ public final class ClusterDirectives {
   private static Directive<String> host(String name) {
     return Directive.text(name, "")
         .lenientInFiles()
-        .unless(
-            host ->
-                host.matches("[\\w.-]{0,255}|(?=.*:.*:)[\\p{XDigit}:.]{2,45}")
-                    ? null
-                    : "must be one IP address or host name, without a port or brackets");
+        .unless(host ->
+            host.matches("[\\w.-]{0,255}|(?=.*:.*:)[\\p{XDigit}:.]{2,45}")
+                ? null
+                : "must be one IP address or host name, without a port or brackets");
   }
 
   private static Directive<Integer> port(String name) {

@@ -45,12 +45,11 @@ public final class SilentProxies {
   public SilentProxies(Clients clients, long nowMs) {
     this.clients = clients;
     this.checkedAtMs = nowMs;
-    clients.onLeave(
-        session -> {
-          if (session.proxy() != null) {
-            connections.remove(clients.of(session));
-          }
-        });
+    clients.onLeave(session -> {
+      if (session.proxy() != null) {
+        connections.remove(clients.of(session));
+      }
+    });
   }
 
   void onHandshake(Session connection) {
@@ -66,12 +65,11 @@ public final class SilentProxies {
     }
     checkedAtMs = nowMs;
     List<Session> expired = new ArrayList<>();
-    connections.forEach(
-        (connection, silence) -> {
-          if (silence.advance(connection, intervalMs)) {
-            expired.add(connection.session());
-          }
-        });
+    connections.forEach((connection, silence) -> {
+      if (silence.advance(connection, intervalMs)) {
+        expired.add(connection.session());
+      }
+    });
     expired.forEach(this::expire);
   }
 

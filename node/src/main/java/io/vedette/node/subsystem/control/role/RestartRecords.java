@@ -46,15 +46,14 @@ public final class RestartRecords {
       return;
     }
     long stopped = cleanShutdown.take(data.map(RecoveredState::history));
-    data.ifPresent(
-        read -> {
-          Set<Long> holders = new LinkedHashSet<>();
-          if (stopped != ReplicationProgress.NO_PREDECESSOR) {
-            holders.add(stopped);
-          }
-          holders.addAll(crashRecord.holdersOf(read.history()));
-          started.onRecovered(read.epoch(), List.copyOf(holders));
-        });
+    data.ifPresent(read -> {
+      Set<Long> holders = new LinkedHashSet<>();
+      if (stopped != ReplicationProgress.NO_PREDECESSOR) {
+        holders.add(stopped);
+      }
+      holders.addAll(crashRecord.holdersOf(read.history()));
+      started.onRecovered(read.epoch(), List.copyOf(holders));
+    });
     control = started;
     update();
   }

@@ -16,11 +16,10 @@ public final class SiteGuard {
 
   public static final Directive<Integer> MAX_ARCHIVE_LAG =
       Directive.integer("max-archive-lag", 0, 0, Integer.MAX_VALUE)
-          .unless(
-              seconds ->
-                  seconds == 0 || seconds >= MIN_LAG_LIMIT_SECONDS
-                      ? null
-                      : "must be 0 or at least " + MIN_LAG_LIMIT_SECONDS + " (seconds)");
+          .unless(seconds ->
+              seconds == 0 || seconds >= MIN_LAG_LIMIT_SECONDS
+                  ? null
+                  : "must be 0 or at least " + MIN_LAG_LIMIT_SECONDS + " (seconds)");
 
   private static final Refusal ARCHIVE_LAGS =
       Refusal.of(

@@ -105,15 +105,13 @@ public final class MasterLink extends AbstractOnMessageBehavior<MasterLink.Messa
   }
 
   private static Behavior<Message> connecting(Environment environment, MasterTarget target) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(EverySecond.INSTANCE, SECOND);
-                  MasterLink link = new MasterLink(context, environment, target);
-                  link.connect();
-                  return link;
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          timers.startTimerWithFixedDelay(EverySecond.INSTANCE, SECOND);
+          MasterLink link = new MasterLink(context, environment, target);
+          link.connect();
+          return link;
+        }));
   }
 
   private void connect() {

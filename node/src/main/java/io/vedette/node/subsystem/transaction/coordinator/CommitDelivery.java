@@ -69,12 +69,11 @@ public final class CommitDelivery {
     Delivery delivery = new Delivery(record, operationsOf(record), policy);
 
     deliveries.put(record.id(), delivery);
-    context.durability.awaitMajority(
-        () -> {
-          delivery.isDurable = true;
-          send(delivery);
-          durable.run();
-        });
+    context.durability.awaitMajority(() -> {
+      delivery.isDurable = true;
+      send(delivery);
+      durable.run();
+    });
   }
 
   private Map<String, byte[]> operationsOf(CommitRecord record) {
@@ -96,13 +95,12 @@ public final class CommitDelivery {
       return;
     }
     delivery.resendAtMs = context.nowMs() + delivery.resendAfterMs;
-    delivery.pending.forEach(
-        (shard, operations) -> {
-          // A busy shard still has the record in its socket.
-          if (!delivery.isSent || !context.peers.isBusy(shard)) {
-            context.send(shard, new Commit(delivery.id, true, delivery.policy, operations));
-          }
-        });
+    delivery.pending.forEach((shard, operations) -> {
+      // A busy shard still has the record in its socket.
+      if (!delivery.isSent || !context.peers.isBusy(shard)) {
+        context.send(shard, new Commit(delivery.id, true, delivery.policy, operations));
+      }
+    });
     delivery.isSent = true;
   }
 

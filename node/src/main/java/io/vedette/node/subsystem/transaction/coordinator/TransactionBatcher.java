@@ -203,11 +203,10 @@ final class TransactionBatcher {
 
   /** Reopens the window, so that one locked key does not hold up the others. */
   void tick() {
-    queues.forEach(
-        (group, queue) -> {
-          queue.recent.clear();
-          queue.waitedTicks++;
-          postStart(group, queue);
-        });
+    queues.forEach((group, queue) -> {
+      queue.recent.clear();
+      queue.waitedTicks++;
+      postStart(group, queue);
+    });
   }
 }

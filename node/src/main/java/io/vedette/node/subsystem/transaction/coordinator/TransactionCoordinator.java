@@ -345,12 +345,11 @@ final class TransactionCoordinator {
     }
     Branch late =
         branches.all().stream()
-            .filter(
-                branch ->
-                    !branch.isIdle()
-                        || state == State.PREPARING
-                            && branch instanceof RemoteBranch remote
-                            && !remote.hasVoted())
+            .filter(branch ->
+                !branch.isIdle()
+                    || state == State.PREPARING
+                        && branch instanceof RemoteBranch remote
+                        && !remote.hasVoted())
             .max(Comparator.comparing(branch -> branch.isBlocked))
             .orElse(null);
     if (late == null) {

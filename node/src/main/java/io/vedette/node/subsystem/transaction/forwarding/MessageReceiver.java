@@ -124,33 +124,30 @@ public final class MessageReceiver {
 
   public void publishUnlockedBatches() {
     new LinkedHashMap<>(blocked)
-        .forEach(
-            (sender, batch) -> {
-              if (!isLocked(batch.channels)) {
-                withdraw(sender);
-                answer(sender, batch.request);
-              }
-            });
+        .forEach((sender, batch) -> {
+          if (!isLocked(batch.channels)) {
+            withdraw(sender);
+            answer(sender, batch.request);
+          }
+        });
   }
 
   /** Prevents deadlock: a channel's holder may wait for a transaction that waits for the batch. */
   public void tick() {
-    blocked.replaceAll(
-        (_, batch) -> {
-          context.queue.remove(batch.reservation);
-          return new BlockedBatch(
-              batch.request, batch.channels, context.queue.addOldestReservation(batch.channels));
-        });
+    blocked.replaceAll((_, batch) -> {
+      context.queue.remove(batch.reservation);
+      return new BlockedBatch(
+          batch.request, batch.channels, context.queue.addOldestReservation(batch.channels));
+    });
   }
 
   /** Asks the senders to finish, because this master is about to be fenced. */
   public void revokeLeases() {
-    senders.forEach(
-        (id, sender) -> {
-          if (hasLease(sender)) {
-            send.accept(sender.shard, new LeaseRevoked(id));
-          }
-        });
+    senders.forEach((id, sender) -> {
+      if (hasLease(sender)) {
+        send.accept(sender.shard, new LeaseRevoked(id));
+      }
+    });
   }
 
   public void onLeaseReleased(String id) {
@@ -175,14 +172,13 @@ public final class MessageReceiver {
    */
   public void refuseBlocked() {
     new LinkedHashMap<>(blocked)
-        .forEach(
-            (sender, batch) -> {
-              withdraw(sender);
-              send.accept(
-                  sender.shard,
-                  new ForwardResult(
-                      batch.request.id(), sender.sequence, sender.publishedNumber, false));
-            });
+        .forEach((sender, batch) -> {
+          withdraw(sender);
+          send.accept(
+              sender.shard,
+              new ForwardResult(
+                  batch.request.id(), sender.sequence, sender.publishedNumber, false));
+        });
   }
 
   /** Whether every sender knows which of its messages are published, and sends no more. */

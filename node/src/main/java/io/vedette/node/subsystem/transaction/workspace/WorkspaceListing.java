@@ -100,10 +100,9 @@ final class WorkspaceListing {
     }
     if (isLast) {
       createdKeys()
-          .filter(
-              key ->
-                  options.type() == null
-                      || options.type().equals(Entry.type(workspace.version(key)).wireName()))
+          .filter(key ->
+              options.type() == null
+                  || options.type().equals(Entry.type(workspace.version(key)).wireName()))
           .map(DatabaseKey::bytes)
           .filter(key -> options.matches(key, 0, key.length))
           .forEach(keys::add);

@@ -100,11 +100,10 @@ class TransactionBatchTest {
 
   private Set<String> locksUntilAnswered(List<FakeClient> clients) {
     Set<String> ids = new HashSet<>();
-    rig.runUntil(
-        () -> {
-          rig.shards.getFirst().keyspace.locks().all().forEach(lock -> ids.add(lock.id()));
-          return !clients.getLast().session.hasUnanswered();
-        });
+    rig.runUntil(() -> {
+      rig.shards.getFirst().keyspace.locks().all().forEach(lock -> ids.add(lock.id()));
+      return !clients.getLast().session.hasUnanswered();
+    });
     return ids;
   }
 

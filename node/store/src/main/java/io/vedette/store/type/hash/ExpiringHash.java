@@ -192,14 +192,13 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
     MemberLayout layout = MemberLayout.BEFORE_VALUE;
     MemberTable live = table().copy();
     table()
-        .forEach(
-            entry -> {
-              int at = layout.memberOffset(entry);
-              int length = layout.memberLength(entry);
-              if (isExpired(entry, at, length, nowMs)) {
-                live.remove(entry, at, length);
-              }
-            });
+        .forEach(entry -> {
+          int at = layout.memberOffset(entry);
+          int length = layout.memberLength(entry);
+          if (isExpired(entry, at, length, nowMs)) {
+            live.remove(entry, at, length);
+          }
+        });
     return new HashValue(live);
   }
 

@@ -233,9 +233,8 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
   /** Converts the listpack to a hash table. */
   void unpack() {
     MemberTable made = MemberTable.withSlabs(MemberLayout.BEFORE_VALUE, elements());
-    forEach(
-        (field, at, length, value, valueAt, valueLength) ->
-            made.put(MemberLayout.beforeValue(field, at, length, value, valueAt, valueLength)));
+    forEach((field, at, length, value, valueAt, valueLength) ->
+        made.put(MemberLayout.beforeValue(field, at, length, value, valueAt, valueLength)));
     table = made;
     unpacked();
   }
@@ -359,14 +358,13 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
   @Override
   public void digestInto(EntryDigest digest) {
     EntryDigest pair = new EntryDigest();
-    forEach(
-        (field, at, length, value, valueAt, valueLength) -> {
-          pair.reset();
-          pair.mix(field, at, length);
-          pair.mix(value, valueAt, valueLength);
-          digestField(pair, field, at, length);
-          digest.xor(pair);
-        });
+    forEach((field, at, length, value, valueAt, valueLength) -> {
+      pair.reset();
+      pair.mix(field, at, length);
+      pair.mix(value, valueAt, valueLength);
+      digestField(pair, field, at, length);
+      digest.xor(pair);
+    });
   }
 
   /** Lets a subclass add a field's metadata to the digest. */
@@ -388,13 +386,12 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
 
   /** Visits every field, including those that have expired. */
   public void forEachField(FieldVisitor visitor) {
-    forEach(
-        (field, at, length, value, valueAt, valueLength) -> {
-          long expireAtMs = expiresAtMs(field, at, length);
-          visitor.field(
-              Arrays.copyOfRange(field, at, at + length),
-              Arrays.copyOfRange(value, valueAt, valueAt + valueLength),
-              expireAtMs == FieldTimes.NONE ? -1 : expireAtMs);
-        });
+    forEach((field, at, length, value, valueAt, valueLength) -> {
+      long expireAtMs = expiresAtMs(field, at, length);
+      visitor.field(
+          Arrays.copyOfRange(field, at, at + length),
+          Arrays.copyOfRange(value, valueAt, valueAt + valueLength),
+          expireAtMs == FieldTimes.NONE ? -1 : expireAtMs);
+    });
   }
 }

@@ -144,12 +144,11 @@ final class HyperLogLog {
     byte[] dense = new byte[DENSE_BYTES];
     System.arraycopy(bytes, offset, dense, 0, HEADER_BYTES);
     dense[ENCODING] = DENSE;
-    visit(
-        (first, count, value) -> {
-          for (int i = first; value > 0 && i < first + count; i++) {
-            DenseRegisters.set(dense, HEADER_BYTES, i, value);
-          }
-        });
+    visit((first, count, value) -> {
+      for (int i = first; value > 0 && i < first + count; i++) {
+        DenseRegisters.set(dense, HEADER_BYTES, i, value);
+      }
+    });
     bytes = dense;
     offset = 0;
     length = DENSE_BYTES;
@@ -161,12 +160,11 @@ final class HyperLogLog {
       DenseRegisters.raise(registers, bytes, offset + HEADER_BYTES);
       return;
     }
-    visit(
-        (first, count, value) -> {
-          for (int i = first; value > 0 && i < first + count; i++) {
-            registers[i] = (byte) Math.max(registers[i], value);
-          }
-        });
+    visit((first, count, value) -> {
+      for (int i = first; value > 0 && i < first + count; i++) {
+        registers[i] = (byte) Math.max(registers[i], value);
+      }
+    });
   }
 
   /** Estimates the cardinality, ignoring the cached value. */

@@ -24,15 +24,14 @@ final class SetAlgebra {
     SetValue[] bySize = sets.toArray(SetValue[]::new);
     Arrays.sort(bySize, Comparator.comparingLong(SetValue::elements));
     SetValue smallest = bySize[0];
-    smallest.whileTrue(
-        (bytes, at, length) -> {
-          for (SetValue other : bySize) {
-            if (other != smallest && !other.contains(bytes, at, length)) {
-              return true;
-            }
-          }
-          return test.test(bytes, at, length);
-        });
+    smallest.whileTrue((bytes, at, length) -> {
+      for (SetValue other : bySize) {
+        if (other != smallest && !other.contains(bytes, at, length)) {
+          return true;
+        }
+      }
+      return test.test(bytes, at, length);
+    });
   }
 
   /** Visits the members that the first set has and no other. */
@@ -50,15 +49,14 @@ final class SetAlgebra {
       rest.forEach(visitor);
       return;
     }
-    first.forEach(
-        (bytes, at, length) -> {
-          for (SetValue other : others) {
-            if (other.contains(bytes, at, length)) {
-              return;
-            }
-          }
-          visitor.member(bytes, at, length);
-        });
+    first.forEach((bytes, at, length) -> {
+      for (SetValue other : others) {
+        if (other.contains(bytes, at, length)) {
+          return;
+        }
+      }
+      visitor.member(bytes, at, length);
+    });
   }
 
   /** Counts the members that only the first set has, up to a limit. */
@@ -67,15 +65,14 @@ final class SetAlgebra {
     List<SetValue> others = sets.subList(1, sets.size()).stream().filter(Objects::nonNull).toList();
     long[] count = new long[1];
     if (first != null && !others.contains(first)) {
-      first.whileTrue(
-          (bytes, at, length) -> {
-            for (SetValue other : others) {
-              if (other.contains(bytes, at, length)) {
-                return true;
-              }
-            }
-            return ++count[0] < limit;
-          });
+      first.whileTrue((bytes, at, length) -> {
+        for (SetValue other : others) {
+          if (other.contains(bytes, at, length)) {
+            return true;
+          }
+        }
+        return ++count[0] < limit;
+      });
     }
     return count[0];
   }
@@ -91,13 +88,12 @@ final class SetAlgebra {
     SetValue rest = new SetValue();
     for (SetValue set : existing) {
       if (set != largest && largest.elements() + rest.elements() < limit) {
-        set.whileTrue(
-            (bytes, at, length) -> {
-              if (!largest.contains(bytes, at, length) && rest.add(limits, bytes, at, length)) {
-                memory.addElement(length);
-              }
-              return largest.elements() + rest.elements() < limit;
-            });
+        set.whileTrue((bytes, at, length) -> {
+          if (!largest.contains(bytes, at, length) && rest.add(limits, bytes, at, length)) {
+            memory.addElement(length);
+          }
+          return largest.elements() + rest.elements() < limit;
+        });
       }
     }
     return Math.min(limit, largest.elements() + rest.elements());

@@ -69,12 +69,11 @@ final class SetAlgebraCommands {
     WorkingMemory memory = new WorkingMemory(x);
     ReplyBuffer found = new ReplyBuffer();
     int[] count = new int[1];
-    members.forEach(
-        (bytes, at, length) -> {
-          memory.addSerialized(length);
-          found.bulk(bytes, at, length);
-          count[0]++;
-        });
+    members.forEach((bytes, at, length) -> {
+      memory.addSerialized(length);
+      found.bulk(bytes, at, length);
+      count[0]++;
+    });
     x.reply().set(count[0]);
     x.reply().raw(found.bytes(), 0, found.size());
   }

@@ -173,12 +173,11 @@ final class SetRandomCommands {
   private static void walk(
       SetValue set, int wanted, RandomGenerator random, SetValue.MemberVisitor visitor) {
     int[] left = {(int) set.elements(), wanted};
-    set.forEach(
-        (bytes, at, length) -> {
-          if (random.nextInt(left[0]--) < left[1]) {
-            left[1]--;
-            visitor.member(bytes, at, length);
-          }
-        });
+    set.forEach((bytes, at, length) -> {
+      if (random.nextInt(left[0]--) < left[1]) {
+        left[1]--;
+        visitor.member(bytes, at, length);
+      }
+    });
   }
 }

@@ -154,22 +154,20 @@ public final class SetValue extends PackableValue {
   /** Adds all members of another set. Two large sets share their long members. */
   void addAll(PackedLimits limits, SetValue other, IntConsumer onCopied) {
     if (isPacked() || other.isPacked()) {
-      other.forEach(
-          (bytes, at, length) -> {
-            if (add(limits, bytes, at, length)) {
-              onCopied.accept(length);
-            }
-          });
+      other.forEach((bytes, at, length) -> {
+        if (add(limits, bytes, at, length)) {
+          onCopied.accept(length);
+        }
+      });
       return;
     }
 
-    other.table.forEach(
-        entry -> {
-          if (!locate(entry)) {
-            onCopied.accept(entry.length);
-            table.putLocated(entry, other.table.attachment(entry));
-          }
-        });
+    other.table.forEach(entry -> {
+      if (!locate(entry)) {
+        onCopied.accept(entry.length);
+        table.putLocated(entry, other.table.attachment(entry));
+      }
+    });
   }
 
   private boolean addInteger(PackedLimits limits, long number) {
@@ -264,11 +262,10 @@ public final class SetValue extends PackableValue {
 
   /** Visits every member, in the set's own order; the visitor must not change the set. */
   void forEach(MemberVisitor visitor) {
-    whileTrue(
-        (bytes, at, length) -> {
-          visitor.member(bytes, at, length);
-          return true;
-        });
+    whileTrue((bytes, at, length) -> {
+      visitor.member(bytes, at, length);
+      return true;
+    });
   }
 
   /** Visits members until the test returns false. The test must not change the set. */

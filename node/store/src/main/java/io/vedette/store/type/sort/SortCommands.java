@@ -83,13 +83,12 @@ public final class SortCommands {
   private static byte[][] members(SetValue set, int from, int until) {
     List<byte[]> members = new ArrayList<>(until - from);
     int[] passed = new int[1];
-    set.whileTrue(
-        (bytes, offset, length) -> {
-          if (passed[0]++ >= from && members.size() < until - from) {
-            members.add(Arrays.copyOfRange(bytes, offset, offset + length));
-          }
-          return members.size() < until - from;
-        });
+    set.whileTrue((bytes, offset, length) -> {
+      if (passed[0]++ >= from && members.size() < until - from) {
+        members.add(Arrays.copyOfRange(bytes, offset, offset + length));
+      }
+      return members.size() < until - from;
+    });
     return members.toArray(byte[][]::new);
   }
 

@@ -81,11 +81,10 @@ public final class EntryRemoval {
   /** Writes the acknowledgements, deletions and trims as the command's effects. */
   public void replicate(Execution x) {
     Effects effects = x.effects().together();
-    acknowledged.forEach(
-        (group, ids) -> {
-          effects.command(3 + ids.size()).arg("XACK").arg(x, KEY).arg(group.name());
-          ids.forEach(id -> effects.arg(id.text()));
-        });
+    acknowledged.forEach((group, ids) -> {
+      effects.command(3 + ids.size()).arg("XACK").arg(x, KEY).arg(group.name());
+      ids.forEach(id -> effects.arg(id.text()));
+    });
     if (!deleted.isEmpty()) {
       effects.command(2 + deleted.size()).arg("XDEL").arg(x, KEY);
       deleted.forEach(id -> effects.arg(id.text()));

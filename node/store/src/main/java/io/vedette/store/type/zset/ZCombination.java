@@ -80,33 +80,31 @@ final class ZCombination {
     Input first = inputs[0];
     first
         .source()
-        .forEach(
-            (own, member, offset, length) -> {
-              double score = first.weighted(merge.counted(own));
-              for (int i = 1; i < inputs.length; i++) {
-                double other = inputs[i].source().score(member, offset, length);
-                if (Double.isNaN(other)) {
-                  return true;
-                }
-                score = merge.of(score, merge.counted(other) * inputs[i].weight());
-              }
-              return visitor.element(score, member, offset, length);
-            });
+        .forEach((own, member, offset, length) -> {
+          double score = first.weighted(merge.counted(own));
+          for (int i = 1; i < inputs.length; i++) {
+            double other = inputs[i].source().score(member, offset, length);
+            if (Double.isNaN(other)) {
+              return true;
+            }
+            score = merge.of(score, merge.counted(other) * inputs[i].weight());
+          }
+          return visitor.element(score, member, offset, length);
+        });
   }
 
   /** Visits the members that only the first source has. */
   private void subtract(ScoreSource.Visitor visitor) {
     inputs[0]
         .source()
-        .forEach(
-            (score, member, offset, length) -> {
-              for (int i = 1; i < inputs.length; i++) {
-                if (!Double.isNaN(inputs[i].source().score(member, offset, length))) {
-                  return true;
-                }
-              }
-              return visitor.element(score, member, offset, length);
-            });
+        .forEach((score, member, offset, length) -> {
+          for (int i = 1; i < inputs.length; i++) {
+            if (!Double.isNaN(inputs[i].source().score(member, offset, length))) {
+              return true;
+            }
+          }
+          return visitor.element(score, member, offset, length);
+        });
   }
 
   /** Whether the other sources are so small that removing their members is faster. */
@@ -122,11 +120,10 @@ final class ZCombination {
     for (int i = 1; i < inputs.length; i++) {
       inputs[i]
           .source()
-          .forEach(
-              (score, member, offset, length) -> {
-                from.remove(member, offset, length);
-                return true;
-              });
+          .forEach((score, member, offset, length) -> {
+            from.remove(member, offset, length);
+            return true;
+          });
     }
   }
 
@@ -137,22 +134,21 @@ final class ZCombination {
     for (Input input : inputs) {
       input
           .source()
-          .forEach(
-              (own, member, offset, length) -> {
-                double score = input.weighted(merge.counted(own));
-                byte[] before = table.locate(member, offset, length);
-                if (before == null) {
-                  countMember(memory, length);
-                  table.putLocated(ScoredMember.of(score, member, offset, length));
-                  return true;
-                }
-                double merged = merge.of(ScoredMember.score(before), score);
-                // Unlike ==, this detects a change in the sign of zero.
-                if (Double.compare(merged, ScoredMember.score(before)) != 0) {
-                  table.putLocated(ScoredMember.of(merged, member, offset, length));
-                }
-                return true;
-              });
+          .forEach((own, member, offset, length) -> {
+            double score = input.weighted(merge.counted(own));
+            byte[] before = table.locate(member, offset, length);
+            if (before == null) {
+              countMember(memory, length);
+              table.putLocated(ScoredMember.of(score, member, offset, length));
+              return true;
+            }
+            double merged = merge.of(ScoredMember.score(before), score);
+            // Unlike ==, this detects a change in the sign of zero.
+            if (Double.compare(merged, ScoredMember.score(before)) != 0) {
+              table.putLocated(ScoredMember.of(merged, member, offset, length));
+            }
+            return true;
+          });
     }
     return table;
   }

@@ -244,9 +244,8 @@ public final class ZSetValue extends PackableValue {
   int countBelow(byte[] limit, int offset, int length, boolean orEqual) {
     int maximum = orEqual ? 0 : -1;
     if (!isPacked()) {
-      return tree.countBelow(
-          (node, slot) ->
-              node.compareMember(table.storage, slot, limit, offset, length) <= maximum);
+      return tree.countBelow((node, slot) ->
+          node.compareMember(table.storage, slot, limit, offset, length) <= maximum);
     }
     int count = 0;
     ZSetCursor all = all();

@@ -207,11 +207,10 @@ class EvictionTest {
     }
     assertThat(get(database, "permanent")).isEqualTo("v");
     long[] entries = {0};
-    database.forEach(
-        entry -> {
-          entries[0] += Entry.memoryBytes(entry);
-          assertThat(text(entry)).isEqualTo(values.getOrDefault(Keys.key(entry), "v"));
-        });
+    database.forEach(entry -> {
+      entries[0] += Entry.memoryBytes(entry);
+      assertThat(text(entry)).isEqualTo(values.getOrDefault(Keys.key(entry), "v"));
+    });
     assertThat(entries[0] + keyspace.tableBytes(0)).isEqualTo(keyspace.memoryBytes());
   }
 

@@ -34,11 +34,10 @@ class OffHeapStringsTest {
   private final Database database = redis.keyspace().database(0);
 
   private static CommandRunner runner() {
-    return new CommandRunner(
-        commands -> {
-          Types.register(commands);
-          KeyCommands.register(commands);
-        });
+    return new CommandRunner(commands -> {
+      Types.register(commands);
+      KeyCommands.register(commands);
+    });
   }
 
   @BeforeEach

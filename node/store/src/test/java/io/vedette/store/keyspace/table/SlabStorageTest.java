@@ -70,12 +70,11 @@ class SlabStorageTest {
         Keys.set(database, pass + ":" + length, "abc".substring(pass, pass + 1).repeat(length));
       }
     }
-    database.forEach(
-        entry -> {
-          String[] name = Keys.key(entry).split(":", 2);
-          String letter = Character.toString('a' + Integer.parseInt(name[0]));
-          assertThat(Keys.text(entry)).isEqualTo(letter.repeat(Integer.parseInt(name[1])));
-        });
+    database.forEach(entry -> {
+      String[] name = Keys.key(entry).split(":", 2);
+      String letter = Character.toString('a' + Integer.parseInt(name[0]));
+      assertThat(Keys.text(entry)).isEqualTo(letter.repeat(Integer.parseInt(name[1])));
+    });
   }
 
   @Example

@@ -13,12 +13,11 @@ import org.junit.jupiter.api.Test;
 /** Expected replies were compared with redis-server 7.0.15. */
 class BitmapCommandsTest {
   private final CommandRunner redis =
-      new CommandRunner(
-          commands -> {
-            StringCommands.register(commands);
-            BitmapCommands.register(commands);
-            KeyCommands.register(commands);
-          });
+      new CommandRunner(commands -> {
+        StringCommands.register(commands);
+        BitmapCommands.register(commands);
+        KeyCommands.register(commands);
+      });
 
   @Test
   void onlyRealChangesAreReplicated() {

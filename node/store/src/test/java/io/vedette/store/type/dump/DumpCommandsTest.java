@@ -19,11 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Replies are those of redis-server 7.0.15; payloads are exchanged with it by DifferentialIT. */
 class DumpCommandsTest {
   private final CommandRunner redis =
-      new CommandRunner(
-          commands -> {
-            Types.register(commands);
-            KeyCommands.register(commands);
-          });
+      new CommandRunner(commands -> {
+        Types.register(commands);
+        KeyCommands.register(commands);
+      });
 
   private String dump(String key) {
     String reply = redis.run("DUMP " + key);

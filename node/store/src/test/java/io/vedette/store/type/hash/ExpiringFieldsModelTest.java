@@ -23,11 +23,10 @@ class ExpiringFieldsModelTest {
   private record Field(String value, long untilMs) {}
 
   private static CommandRunner server() {
-    return new CommandRunner(
-        commands -> {
-          Types.register(commands);
-          KeyCommands.register(commands);
-        });
+    return new CommandRunner(commands -> {
+      Types.register(commands);
+      KeyCommands.register(commands);
+    });
   }
 
   private final CommandRunner master = server();

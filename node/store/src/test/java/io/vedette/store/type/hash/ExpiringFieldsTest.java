@@ -22,11 +22,10 @@ class ExpiringFieldsTest {
   private static final long NOW = CommandRunner.START_MS;
 
   private final CommandRunner redis =
-      new CommandRunner(
-          commands -> {
-            Types.register(commands);
-            KeyCommands.register(commands);
-          });
+      new CommandRunner(commands -> {
+        Types.register(commands);
+        KeyCommands.register(commands);
+      });
 
   private String run(String words) {
     return redis.run(words);

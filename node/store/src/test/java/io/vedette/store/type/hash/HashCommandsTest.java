@@ -22,11 +22,10 @@ class HashCommandsTest {
       "-WRONGTYPE Operation against a key holding the wrong kind of value";
 
   private final CommandRunner redis =
-      new CommandRunner(
-          commands -> {
-            Types.register(commands);
-            KeyCommands.register(commands);
-          });
+      new CommandRunner(commands -> {
+        Types.register(commands);
+        KeyCommands.register(commands);
+      });
 
   private void fill(String key, int fields) {
     for (int i = 0; i < fields; i++) {

@@ -37,11 +37,10 @@ class HashRdbTest {
 
   private static Map<String, String> content(HashValue hash) {
     Map<String, String> pairs = new TreeMap<>();
-    hash.forEach(
-        (field, at, length, value, valueAt, valueLength) ->
-            pairs.put(
-                new String(field, at, length, ISO_8859_1),
-                new String(value, valueAt, valueLength, ISO_8859_1)));
+    hash.forEach((field, at, length, value, valueAt, valueLength) ->
+        pairs.put(
+            new String(field, at, length, ISO_8859_1),
+            new String(value, valueAt, valueLength, ISO_8859_1)));
     return pairs;
   }
 

@@ -40,11 +40,10 @@ class PackedExpiringFieldsTest {
   private final CommandRunner redis = server();
 
   private static CommandRunner server() {
-    return new CommandRunner(
-        commands -> {
-          Types.register(commands);
-          KeyCommands.register(commands);
-        });
+    return new CommandRunner(commands -> {
+      Types.register(commands);
+      KeyCommands.register(commands);
+    });
   }
 
   private static void expireActively(CommandRunner server) {
@@ -208,18 +207,15 @@ class PackedExpiringFieldsTest {
   private static Set<List<Object>> content(CommandRunner server) {
     Set<List<Object>> content = new HashSet<>();
     for (Database database : server.keyspace().nonEmpty()) {
-      database.forEach(
-          entry -> {
-            ByteBuffer name =
-                ByteBuffer.wrap(
-                    Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
-            String key = database.index() + " " + StandardCharsets.ISO_8859_1.decode(name);
-            content.add(List.of(key, Entry.expiresAtMs(entry)));
-            ((HashValue) Types.value(entry))
-                .forEachField(
-                    (field, value, expireAtMs) ->
-                        content.add(List.of(key, text(field), text(value), expireAtMs)));
-          });
+      database.forEach(entry -> {
+        ByteBuffer name =
+            ByteBuffer.wrap(Entry.keyBytes(entry), Entry.keyOffset(entry), Entry.keyLength(entry));
+        String key = database.index() + " " + StandardCharsets.ISO_8859_1.decode(name);
+        content.add(List.of(key, Entry.expiresAtMs(entry)));
+        ((HashValue) Types.value(entry))
+            .forEachField((field, value, expireAtMs) ->
+                content.add(List.of(key, text(field), text(value), expireAtMs)));
+      });
     }
     return content;
   }

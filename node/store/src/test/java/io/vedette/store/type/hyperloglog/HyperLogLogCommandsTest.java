@@ -11,12 +11,11 @@ import org.junit.jupiter.api.Test;
 /** Expected replies were compared with redis-server 7.0.15. */
 class HyperLogLogCommandsTest {
   private final CommandRunner redis =
-      new CommandRunner(
-          commands -> {
-            StringCommands.register(commands);
-            HyperLogLogCommands.register(commands);
-            KeyCommands.register(commands);
-          });
+      new CommandRunner(commands -> {
+        StringCommands.register(commands);
+        HyperLogLogCommands.register(commands);
+        KeyCommands.register(commands);
+      });
 
   @Test
   void countsDistinctAddedElements() {

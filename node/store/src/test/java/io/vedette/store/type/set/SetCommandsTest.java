@@ -17,11 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Expected replies were compared with redis-server 7.0.15, encodings are those of 7.2. */
 class SetCommandsTest {
   private final CommandRunner redis =
-      new CommandRunner(
-          commands -> {
-            Types.register(commands);
-            KeyCommands.register(commands);
-          });
+      new CommandRunner(commands -> {
+        Types.register(commands);
+        KeyCommands.register(commands);
+      });
 
   private String encoding(String key) {
     return redis.run("OBJECT ENCODING " + key);

@@ -10,11 +10,10 @@ import org.junit.jupiter.api.Test;
 /** Expected replies were compared with redis-server 7.0.15, but for the order of equal weights. */
 class SortCommandsTest {
   private final CommandRunner redis =
-      new CommandRunner(
-          commands -> {
-            Types.register(commands);
-            KeyCommands.register(commands);
-          });
+      new CommandRunner(commands -> {
+        Types.register(commands);
+        KeyCommands.register(commands);
+      });
 
   @Test
   void numbersAreSortedAsNumbers() {

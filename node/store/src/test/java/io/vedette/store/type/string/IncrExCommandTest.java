@@ -12,11 +12,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Expected replies are those of Redis 8.8. */
 class IncrExCommandTest {
   private final CommandRunner redis =
-      new CommandRunner(
-          commands -> {
-            Types.register(commands);
-            KeyCommands.register(commands);
-          });
+      new CommandRunner(commands -> {
+        Types.register(commands);
+        KeyCommands.register(commands);
+      });
 
   @ParameterizedTest
   @CsvSource(

@@ -15,11 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Expected replies were compared with redis-server 7.0.15. */
 class StringCommandsTest {
   private final CommandRunner redis =
-      new CommandRunner(
-          commands -> {
-            StringCommands.register(commands);
-            KeyCommands.register(commands);
-          });
+      new CommandRunner(commands -> {
+        StringCommands.register(commands);
+        KeyCommands.register(commands);
+      });
 
   @Test
   void countersKeepTheirExpiryAndRefuseToOverflow() {

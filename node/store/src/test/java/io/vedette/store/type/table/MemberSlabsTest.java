@@ -112,11 +112,10 @@ class MemberSlabsTest {
     }
     checked
         .model()
-        .forEach(
-            (member, value) ->
-                assertThat(parse(table, table.get(bytes(member), 0, member.length())))
-                    .as("seed %d", seed)
-                    .isEqualTo(Map.entry(member, value)));
+        .forEach((member, value) ->
+            assertThat(parse(table, table.get(bytes(member), 0, member.length())))
+                .as("seed %d", seed)
+                .isEqualTo(Map.entry(member, value)));
     for (int i = 0; i < 100; i++) {
       assertThat(checked.model().entrySet().contains(parse(table, table.random(random))))
           .as("seed %d", seed)

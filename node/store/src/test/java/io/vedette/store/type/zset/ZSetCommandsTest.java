@@ -13,11 +13,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Expected replies were compared with redis-server 7.0.15, that of WITHSCORE excepted. */
 class ZSetCommandsTest {
   private final CommandRunner redis =
-      new CommandRunner(
-          commands -> {
-            Types.register(commands);
-            KeyCommands.register(commands);
-          });
+      new CommandRunner(commands -> {
+        Types.register(commands);
+        KeyCommands.register(commands);
+      });
 
   private String encoding(String key) {
     return redis.run("OBJECT ENCODING " + key);

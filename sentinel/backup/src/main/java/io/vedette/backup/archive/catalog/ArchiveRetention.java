@@ -70,14 +70,10 @@ public final class ArchiveRetention {
   private Map<String, Long> findNeededOffsets() {
     keep(oldest);
     Map<String, Long> needed = new HashMap<>();
-    offsets.forEach(
-        (history, range) -> {
-          long from = oldestBaseOffset(history, range);
-          timelines
-              .family(history)
-              .keySet()
-              .forEach(member -> needed.merge(member, from, Math::min));
-        });
+    offsets.forEach((history, range) -> {
+      long from = oldestBaseOffset(history, range);
+      timelines.family(history).keySet().forEach(member -> needed.merge(member, from, Math::min));
+    });
     return needed;
   }
 

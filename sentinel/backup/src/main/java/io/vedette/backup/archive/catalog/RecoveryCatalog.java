@@ -302,10 +302,9 @@ public final class RecoveryCatalog {
     ArchivedStream stream = streamOf(shard);
     return bases.reversed().stream()
         .filter(base -> timelines.contains(shard.history(), base.position()))
-        .filter(
-            base ->
-                base.position().offset() <= offset
-                    && stream.reachFrom(base.position().offset()) >= offset)
+        .filter(base ->
+            base.position().offset() <= offset
+                && stream.reachFrom(base.position().offset()) >= offset)
         .sorted(Comparator.comparingLong(base -> -base.position().offset()))
         .map(base -> new ShardReplay(shard, base, stream.parts(base.position().offset(), offset)))
         .toList();

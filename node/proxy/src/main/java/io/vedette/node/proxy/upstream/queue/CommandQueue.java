@@ -269,11 +269,10 @@ public final class CommandQueue {
     return isRegular()
         && commands.stream()
             .filter(command -> command.route().carrier() == delayed)
-            .allMatch(
-                read ->
-                    read.route().mayBypass()
-                        && read.attempt().number() == 0
-                        && read.state() != CommandState.REFUSED);
+            .allMatch(read ->
+                read.route().mayBypass()
+                    && read.attempt().number() == 0
+                    && read.state() != CommandState.REFUSED);
   }
 
   /** Moves a read that its connection has dropped to a bypass. See {@link #mayBypass}. */

@@ -142,9 +142,8 @@ final class DispatchPass {
                 Kind.WAIT);
     wait.setWaitId(id);
     wait.request().setDb(command.request().db());
-    wait.replyTo(
-        (_, reply, from, _) ->
-            onReservation(command, id, reply[from] == ':' && reply[from + 1] == '1'));
+    wait.replyTo((_, reply, from, _) ->
+        onReservation(command, id, reply[from] == ':' && reply[from + 1] == '1'));
     byte[] request = words.toBytes();
     wait.submit(carrier, request, 0, request.length);
   }

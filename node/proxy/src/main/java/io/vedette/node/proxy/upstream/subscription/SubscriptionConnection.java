@@ -393,11 +393,10 @@ public final class SubscriptionConnection
     unsubscribing.clear();
     dropped.stream().filter(key -> !wants(key.kind, key.name)).forEach(this::unsubscribe);
     subscriptions.values().removeIf(subscription -> !subscription.wanted);
-    subscriptions.forEach(
-        (key, subscription) -> {
-          subscription.pendingConfirmations = 0;
-          subscribe(key.kind, key.name, subscription);
-        });
+    subscriptions.forEach((key, subscription) -> {
+      subscription.pendingConfirmations = 0;
+      subscribe(key.kind, key.name, subscription);
+    });
     requestReplay();
   }
 

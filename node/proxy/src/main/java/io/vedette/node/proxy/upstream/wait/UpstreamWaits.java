@@ -167,16 +167,15 @@ public final class UpstreamWaits {
    * Called when slots have left the shard. Commands blocked on their keys move to the new owner.
    */
   public void onSlotsLeft() {
-    movable.forEach(
-        (id, wait) -> {
-          byte[] request = wait.request;
-          if (begun.get(id).mayWaitForKeys()
-              && !core.commandRouting()
-                  .leadsToKeys(upstream, BufferedRequest.parse(request, 0, request.length, -1))) {
-            wait.leaves();
-            upstream.addInternal(Kind.UNBLOCK, interruption(id, true));
-          }
-        });
+    movable.forEach((id, wait) -> {
+      byte[] request = wait.request;
+      if (begun.get(id).mayWaitForKeys()
+          && !core.commandRouting()
+              .leadsToKeys(upstream, BufferedRequest.parse(request, 0, request.length, -1))) {
+        wait.leaves();
+        upstream.addInternal(Kind.UNBLOCK, interruption(id, true));
+      }
+    });
   }
 
   /** Handles a push frame that ends a registered wait; ignores any other. */

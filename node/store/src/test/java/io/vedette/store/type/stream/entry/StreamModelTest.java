@@ -230,11 +230,10 @@ class StreamModelTest {
 
   private static byte[] digest(Map<StreamId, List<String>> content) {
     EntryDigest digest = new EntryDigest();
-    content.forEach(
-        (id, words) -> {
-          mix(digest, id.toString().replace('-', '.'));
-          words.forEach(word -> mix(digest, word));
-        });
+    content.forEach((id, words) -> {
+      mix(digest, id.toString().replace('-', '.'));
+      words.forEach(word -> mix(digest, word));
+    });
     return digest.value();
   }
 
