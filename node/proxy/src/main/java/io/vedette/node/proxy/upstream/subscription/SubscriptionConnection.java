@@ -43,6 +43,10 @@ public final class SubscriptionConnection
   private static final class Subscription {
     boolean wanted;
     boolean confirmed;
+
+    /** Whether any socket has confirmed it. From then on, the handover reports every gap. */
+    boolean hasBeenConfirmed;
+
     int pendingConfirmations;
 
     /** The number of subscribed clients on this event loop. */
@@ -143,13 +147,11 @@ public final class SubscriptionConnection
     return subscription != null && subscription.wanted;
   }
 
-  /**
-   * Whether a subscriber has stopped waiting for this shard, which still lacks the subscription.
-   */
+  /** Whether a subscriber has stopped waiting for this shard, which never had the subscription. */
   public boolean hasSkipped(ChannelKind kind, ChannelName name) {
     return isOverdue
         && subscriptions.get(new Key(kind, name)) instanceof Subscription subscription
-        && !subscription.confirmed;
+        && !subscription.hasBeenConfirmed;
   }
 
   /** Removes a waiter that no longer needs the confirmation. */
@@ -180,6 +182,7 @@ public final class SubscriptionConnection
     }
     subscription.wanted = false;
     subscription.confirmed = false;
+    subscription.hasBeenConfirmed = false;
     subscription.subscriberCount = 1;
     if (state().isEstablished()) {
       unsubscribe(key);
@@ -499,6 +502,7 @@ public final class SubscriptionConnection
     }
     backoff.succeeded();
     subscription.confirmed = true;
+    subscription.hasBeenConfirmed = true;
     List<SubscriptionWaiter> waiting = List.copyOf(subscription.waiting);
     subscription.waiting.clear();
     waiting.forEach(SubscriptionWaiter::onConfirmed);
