@@ -385,7 +385,8 @@ public final class TransactionParticipant {
     }
     runner.commit(lock, commit);
     Committed result = new Committed(commit.id());
-    if (commit.policy() == ConfirmPolicy.NO && !context.copy.state().awaitsFsync()) {
+    if (commit.policy() == ConfirmPolicy.NO) {
+      // The commit record is durable, so no reply depends on this shard's fsync.
       context.send(coordinator, result);
       context.durability.awaitMajorityLazily(
           () -> context.peers.sendLazily(coordinator, acknowledged));
