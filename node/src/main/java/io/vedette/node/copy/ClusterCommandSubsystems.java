@@ -8,6 +8,7 @@ import io.vedette.node.subsystem.control.ControlSubsystem;
 import io.vedette.node.subsystem.control.ScriptFailover;
 import io.vedette.node.subsystem.cut.CutSubsystem;
 import io.vedette.node.subsystem.once.ExactlyOnceSubsystem;
+import io.vedette.node.subsystem.reads.ChangeAges;
 import io.vedette.node.subsystem.reads.ReplicaReadCommands;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.site.SiteSubsystem;
@@ -30,6 +31,7 @@ final class ClusterCommandSubsystems {
     control.connect(path.pipeline.blocking().proxied());
     role.slots.connect();
     ReplicaReadCommands.register(copy, control.control(), stream);
+    ChangeAges.register(copy);
 
     redisCluster =
         new ClusterSubsystem(

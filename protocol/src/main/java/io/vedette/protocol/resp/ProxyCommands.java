@@ -324,6 +324,14 @@ public final class ProxyCommands {
    */
   public static final String NO_WAIT = "NOWAIT";
 
+  /**
+   * {@code VEDETTE AGE <buckets>} returns a lower bound for the microseconds since the last change
+   * to any key in these {@code KeyBuckets}, which take two bytes each, in big-endian order. An
+   * empty list stands for all keys. The first request only starts the tracking, and returns -1. A
+   * proxy sends it behind the reads that it validates, from feature level 6.
+   */
+  public static final String AGE = "AGE";
+
   /** Error prefix of a read that a copy cannot serve yet. Later commands are not affected. */
   public static final String BEHIND = "REPLICABEHIND";
 

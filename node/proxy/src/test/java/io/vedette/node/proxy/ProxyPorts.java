@@ -2,6 +2,7 @@ package io.vedette.node.proxy;
 
 import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.wire.SentinelDirectory;
+import io.vedette.node.proxy.config.AtomicCommandsMode;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.protocol.topology.CopyLocation;
@@ -132,7 +133,7 @@ public final class ProxyPorts {
         511,
         10_000,
         64 << 20,
-        false,
+        AtomicCommandsMode.NO,
         false,
         0,
         eventLoops,

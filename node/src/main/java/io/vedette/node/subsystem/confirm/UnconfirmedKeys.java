@@ -1,5 +1,6 @@
 package io.vedette.node.subsystem.confirm;
 
+import io.vedette.protocol.reads.KeyBuckets;
 import io.vedette.store.keyspace.listener.AccessListener;
 import io.vedette.store.keyspace.listener.ChangeListener;
 import java.util.Arrays;
@@ -19,7 +20,6 @@ final class UnconfirmedKeys implements ChangeListener, AccessListener {
 
   private static final int PLACE_BITS = 14;
   private static final int PLACES = 1 << PLACE_BITS;
-  private static final int SPREAD = 0x9E3779B9;
 
   /** The index of the extra table entry that stands for all function libraries. */
   private static final int LIBRARIES = PLACES;
@@ -109,10 +109,6 @@ final class UnconfirmedKeys implements ChangeListener, AccessListener {
   }
 
   private static int place(byte[] bytes, int offset, int length) {
-    int hash = 0;
-    for (int i = offset; i < offset + length; i++) {
-      hash = 31 * hash + bytes[i];
-    }
-    return hash * SPREAD >>> Integer.SIZE - PLACE_BITS;
+    return KeyBuckets.of(bytes, offset, length) >>> KeyBuckets.BITS - PLACE_BITS;
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.reply.Durability;
+import io.vedette.node.proxy.config.AtomicCommandsMode;
 import io.vedette.node.proxy.local.ProxyHarness;
 import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.Refusal;
@@ -349,6 +350,14 @@ class TransactionFaultsTest {
     assertThat(
             rig.call(client, "MULTI", "FLUSHDB", "EVAL return(redis.call('incr','a')) 0", "EXEC"))
         .endsWith("*2|+OK|:1");
+  }
+
+  @Test
+  void aScanInsideMultiRunsInItsPlaceOnAllShards() {
+    rig.proxies.getFirst().core.atomicity().setMode(AtomicCommandsMode.YES);
+    rig.call(client, "SET a 1", "SET b 1");
+    assertThat(rig.call(client, "MULTI", "DEL b", "SCAN 0", "RANDOMKEY", "DEL a", "EXEC"))
+        .endsWith("*4|:1|*2|$1|0|*1|$1|a|$1|a|:1");
   }
 
   @Test

@@ -161,6 +161,10 @@ public final class TargetPipeline implements Closeable {
           target + " has restarted and may have lost the copied data; run the command again");
     }
     hasImportPolicy = isProxy && requestConfirmation();
+    if (isProxy) {
+      // The batches need the order of each key's writes, but none across shards.
+      client.call("CLIENT", "CAPA", "UNORDERED");
+    }
     identity = new Identity(runId, client.call("CLIENT", "ID"));
   }
 

@@ -2,6 +2,7 @@ package io.vedette.tests.simulation.cost;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.node.proxy.config.AtomicCommandsMode;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimClusterLayout;
 import io.vedette.tests.simulation.server.SimSentinelSettings;
@@ -47,7 +48,7 @@ final class CostMeter {
                 MAX_DISK_LATENCY_US,
                 SimSentinelSettings.NEW_CLUSTER));
     host.start();
-    cluster.proxies().forEach(proxy -> proxy.setAtomicCommands(false));
+    cluster.proxies().forEach(proxy -> proxy.setAtomicCommands(AtomicCommandsMode.AUTO));
     cluster.startAll();
     assertThat(cluster.awaitHealthy(TIMEOUT_MS)).isTrue();
     assertThat(Stream.of("a", "b", "c").map(key -> cluster.shardOf(key).master()).distinct())

@@ -320,7 +320,7 @@ class LongScriptSimTest {
 
     send(
         SimRespConnection.transaction(
-            List.of(eval(WRITE + "for i = 1, 22e5 do end"), eval(WRITE), push("b"))));
+            List.of(eval(WRITE + "for i = 1, 23e5 do end"), eval(WRITE), push("b"))));
     scheduler.runFor(5_000);
 
     assertThat(cluster.shardOf(KEY).master()).isNotEqualTo(before.master());

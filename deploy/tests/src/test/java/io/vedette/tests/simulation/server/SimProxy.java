@@ -14,6 +14,7 @@ import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.SiblingLoop;
 import io.vedette.node.proxy.client.reply.ClientOutput;
+import io.vedette.node.proxy.config.AtomicCommandsMode;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.local.ProxyProcessInfo;
 import io.vedette.node.proxy.socket.ProxyLoopAccess;
@@ -47,7 +48,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   private final Set<ProxySession> sessions = new LinkedHashSet<>();
   private long parkTimeoutMs = 3_000;
   private long parkMaxBytes = 1 << 20;
-  private boolean hasAtomicCommands = true;
+  private AtomicCommandsMode atomicCommands = AtomicCommandsMode.YES;
   private ProxyProcessInfo info;
   private ProxyCore core;
   private ProxyAccess routing;
@@ -99,8 +100,8 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
   }
 
   /** Sets {@code proxy-atomic-commands} for the next start. */
-  public void setAtomicCommands(boolean isOn) {
-    hasAtomicCommands = isOn;
+  public void setAtomicCommands(AtomicCommandsMode mode) {
+    atomicCommands = mode;
   }
 
   /** Sets {@code proxy-close-subscribers-on-loss} until the next restart. */
@@ -158,7 +159,7 @@ public final class SimProxy extends SimProcess implements ProxyCore.Shell {
             511,
             parkTimeoutMs,
             parkMaxBytes,
-            hasAtomicCommands,
+            atomicCommands,
             false,
             0,
             1,

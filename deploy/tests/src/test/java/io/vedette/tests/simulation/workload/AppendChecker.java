@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/** Checks a list-append history for atomicity, durability and strict serializability. */
+/**
+ * Checks a list-append history for atomicity, durability, strict serializability and the order of
+ * pipelines.
+ */
 final class AppendChecker {
   private final List<ListTransaction> transactions;
   private final Map<String, List<String>> lists;
@@ -100,6 +103,9 @@ final class AppendChecker {
     }
     for (ListTransaction transaction : transactions) {
       SimOperation operation = transaction.operation();
+      if (operation.predecessor() != null && operation.outcome() == SimOutcome.EXECUTED) {
+        graph.require(operation.predecessor(), operation);
+      }
       transaction
           .reads()
           .forEach((key, read) -> {

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Appends unique values to lists and reads the lists, by single commands, MULTI, WATCH and scripts.
- * The final lists reveal the order of all writes.
+ * Appends unique values to lists and reads the lists, by single commands, pipelines, MULTI, WATCH
+ * and scripts. The final lists reveal the order of all writes.
  */
 public final class AppendWorkload implements SimWorkload {
   public static final int KEYS = 14;
@@ -97,7 +97,7 @@ public final class AppendWorkload implements SimWorkload {
   @Override
   public void start(SimRespConnection connection, Runnable done) {
     int size = scheduler.random().nextInt(2, 5);
-    switch (scheduler.random().nextInt(10)) {
+    switch (scheduler.random().nextInt(13)) {
       case 0, 1 -> send(connection, Form.COMMAND, steps(1, 60), Map.of(), done);
       case 2, 3, 4 -> send(connection, Form.MULTI, steps(size, 75), Map.of(), done);
       case 5 -> send(connection, Form.MULTI, steps(size, 0), Map.of(), done);
@@ -112,8 +112,23 @@ public final class AppendWorkload implements SimWorkload {
             Map.of(),
             done);
       }
+      case 8 -> pipeline(connection, steps(2 * size, 0), done);
+      case 9 -> pipeline(connection, steps(size, 75), done);
+      case 10 -> pipeline(connection, steps(3 * size, 60), done);
       default -> watch(connection, done);
     }
+  }
+
+  private void pipeline(SimRespConnection connection, List<Step> steps, Runnable done) {
+    connection.sendTogether(() -> {
+      SimOperation previous = null;
+      for (Step step : steps) {
+        Runnable ended = step == steps.getLast() ? done : () -> {};
+        SimOperation operation = send(connection, Form.COMMAND, List.of(step), Map.of(), ended);
+        operation.follow(previous);
+        previous = operation;
+      }
+    });
   }
 
   /** Appends a value to one key with a single command. */

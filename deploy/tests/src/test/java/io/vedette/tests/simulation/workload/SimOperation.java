@@ -10,6 +10,9 @@ public final class SimOperation {
   private SimOutcome outcome = SimOutcome.UNKNOWN;
   private Reply reply;
 
+  /** The operation before this one in its pipeline, or null. */
+  private SimOperation previous;
+
   SimOperation(String description, long startUs) {
     this.description = description;
     this.startUs = startUs;
@@ -19,6 +22,17 @@ public final class SimOperation {
     endUs = nowUs;
     outcome = result;
     reply = lastReply;
+  }
+
+  void follow(SimOperation earlier) {
+    previous = earlier;
+  }
+
+  /** Returns the last executed operation before this one in its pipeline, or null. */
+  SimOperation predecessor() {
+    return previous == null || previous.outcome == SimOutcome.EXECUTED
+        ? previous
+        : previous.predecessor();
   }
 
   public boolean isComplete() {

@@ -34,6 +34,9 @@ public final class SimRespConnection implements SimSocket.Handler {
   private boolean isReset;
   private long receivedBytes;
 
+  /** The requests that {@link #sendTogether} is collecting; otherwise null. */
+  private ByteArrayOutputStream collected;
+
   /** When a request was last served, or when the client began to use the connection again. */
   private long waitingSinceMs;
 
@@ -97,11 +100,23 @@ public final class SimRespConnection implements SimSocket.Handler {
       client.execute(() -> failAll(SimOutcome.NOT_SENT));
       return;
     }
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    ByteArrayOutputStream bytes = collected != null ? collected : new ByteArrayOutputStream();
     for (List<String> command : commands) {
       bytes.writeBytes(CommandText.of(command.toArray(String[]::new)));
     }
-    socket.send(bytes.toByteArray());
+    if (collected == null) {
+      socket.send(bytes.toByteArray());
+    }
+  }
+
+  /** Sends all requests of a task as one pipeline. */
+  void sendTogether(Runnable task) {
+    collected = new ByteArrayOutputStream();
+    task.run();
+    if (!isLost) {
+      socket.send(collected.toByteArray());
+    }
+    collected = null;
   }
 
   /** Sends a pipeline and runs the simulation until it is answered or the timeout expires. */

@@ -15,6 +15,9 @@ public final class CrossShardState {
     /** Like {@link #tryAdd}, for a command that needs only this shard and no transaction. */
     boolean tryAddPlain(CrossShardCommands command, int shard);
 
+    /** Runs a task that sends a message after the group's commands. */
+    void addMessage(Runnable publish);
+
     void submit();
   }
 

@@ -52,11 +52,11 @@ final class MisroutedCommandRouter implements CommandRouting {
 
   @Override
   public Delegation delegationOf(PendingCommand command) {
-    if (!(command.client() instanceof ProxySession)) {
+    if (!(command.client() instanceof ProxySession session)) {
       return Delegation.IMPOSSIBLE;
     }
     if (command.route().missingKeys() == null
-        && core.shardResolver().isDivisible(command.request().commands())) {
+        && core.shardResolver().isDivisible(session, command, command.request().commands())) {
       return Delegation.SPLIT;
     }
     return command.isWhole() ? Delegation.EXCLUSIVE : Delegation.IMPOSSIBLE;

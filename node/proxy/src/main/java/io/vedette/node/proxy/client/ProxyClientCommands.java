@@ -46,6 +46,11 @@ public final class ProxyClientCommands implements ClientReplies.Port {
   /** Executes the command. A thrown {@link ErrorReply} becomes its reply. */
   public void run(LocalCall call) {
     ProxyClientInfo me = call.session() == null ? null : call.session().info();
+    if (call.spec().ownName().equals("capa")) {
+      for (int i = 2; i < call.arguments(); i++) {
+        me.isUnordered |= call.is(i, "UNORDERED");
+      }
+    }
     if (answers.answer(call.request(), me, this, core.nowMs())) {
       return;
     }

@@ -36,6 +36,9 @@ public final class ProxyClientInfo extends ClientState {
   /** The mode set with CLIENT READ-FROM; null for that of the user or the database. */
   ReadFrom readFrom;
 
+  /** Whether the client has sent CLIENT CAPA UNORDERED. */
+  boolean isUnordered;
+
   /** False after CLIENT NO-TOUCH ON. */
   boolean touchesKeys = true;
 
@@ -86,8 +89,9 @@ public final class ProxyClientInfo extends ClientState {
     lastCommand = name;
   }
 
-  /** Restores the defaults of CLIENT READ-FROM and CLIENT NO-TOUCH. */
-  public void resetReadOptions() {
+  /** Undoes CLIENT READ-FROM, CLIENT NO-TOUCH and CLIENT CAPA UNORDERED. */
+  public void resetRoutingOptions() {
+    isUnordered = false;
     readFrom = null;
     touchesKeys = true;
   }

@@ -92,6 +92,8 @@ public final class ProxyCore implements UpstreamContext {
   private final TopologyGate topologyGate = new TopologyGate(this);
   private final MisroutedCommandRouter misroutedRouter = new MisroutedCommandRouter(this);
   private final KnownScripts scripts = new KnownScripts();
+  private final Atomicity atomicity = new Atomicity();
+  private final Coordinators coordinators = new Coordinators();
   private ShardResolver shardResolver;
   private CrossShardExecutor across;
   private boolean isChannelShardOverdue;
@@ -247,6 +249,19 @@ public final class ProxyCore implements UpstreamContext {
     return scripts;
   }
 
+  public Coordinators coordinators() {
+    return coordinators;
+  }
+
+  public Atomicity atomicity() {
+    return atomicity;
+  }
+
+  @Override
+  public void setConfirmsWrites(boolean confirmsWrites) {
+    atomicity.setConfirmsWrites(confirmsWrites);
+  }
+
   public SlotRouting routing() {
     return shards.routing();
   }
@@ -309,6 +324,7 @@ public final class ProxyCore implements UpstreamContext {
     if (!topology.version().isNewerThan(routing().topology().version())) {
       return;
     }
+    atomicity.onTopology(topology);
     maintenance.onTopology(routing().topology(), topology);
     replicas.onTopology(topology);
     shards.applyTopology(topology, shell.sessions());

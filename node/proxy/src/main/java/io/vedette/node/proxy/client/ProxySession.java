@@ -72,6 +72,11 @@ public final class ProxySession implements SessionReads.Client {
 
   public final ProxyTransaction transaction;
   public final CrossShardState crossShard = new CrossShardState();
+  public final PipelineRun run = new PipelineRun();
+
+  /** The size of the replies that wait for their validation. */
+  private long unvalidatedBytes;
+
   private final CommandQueue queue;
 
   /** The registry that still lists this client after its disconnect; otherwise null. */
@@ -206,6 +211,22 @@ public final class ProxySession implements SessionReads.Client {
     return !replies.isEmpty();
   }
 
+  public int unansweredCount() {
+    return replies.inFlightCount();
+  }
+
+  /** Whether the client's commands are atomic, and keep their order, across shards. */
+  public boolean isAtomic() {
+    return !info.isUnordered
+        && core.routing().shards() > 0
+        && core.atomicity().isOn(policyAt(core.shard(0)));
+  }
+
+  /** Whether a single-shard command now becomes part of a cross-shard transaction. */
+  public boolean isGrouping() {
+    return crossShard.hasOpenGroup() || run.isTransaction();
+  }
+
   PendingCommand firstUnanswered() {
     return replies.first();
   }
@@ -270,6 +291,7 @@ public final class ProxySession implements SessionReads.Client {
     pending.timing().start(core.nowNs());
     hasUsedShards = true;
     pending.request().setDb(db);
+    pending.route().setOrdered(run.kind() != PipelineRun.Kind.UNORDERED);
     byte[] preface = preface();
     pending.slot().setRequestBytes(preface == null ? requestBytes : preface.length + requestBytes);
     output.expect(pending);
@@ -326,9 +348,14 @@ public final class ProxySession implements SessionReads.Client {
     return output.tryPostpone(read, replyBytes);
   }
 
-  /** Returns the size of the replies that wait for earlier ones. */
+  /** Returns the size of the replies that wait for earlier ones, or for their validation. */
   public long heldBytes() {
-    return replies.heldBytes();
+    return replies.heldBytes() + unvalidatedBytes;
+  }
+
+  public void setUnvalidatedBytes(long bytes) {
+    unvalidatedBytes = bytes;
+    socket.countMemory();
   }
 
   /** Returns the size of the unanswered commands. */

@@ -351,7 +351,7 @@ public final class ProxyTransaction {
   private boolean isCrossShard() {
     UpstreamConnection only = watches.only();
     return shard == SlotRouting.CROSS
-        || session.crossShard.hasOpenGroup()
+        || session.isGrouping() && isGroupable()
         || selects
         || needsAllShards && core.routing().shards() > 1
         || scriptScope == ScriptScope.CROSS_SHARD

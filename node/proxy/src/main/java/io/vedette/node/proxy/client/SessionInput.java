@@ -94,6 +94,7 @@ public final class SessionInput {
       session.onCommandStarted();
     }
     session.crossShard.submitGroup();
+    session.run.clear();
     if (session.reads() != null) {
       session.reads().onBatchStarted();
     }

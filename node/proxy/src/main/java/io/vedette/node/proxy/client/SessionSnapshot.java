@@ -22,6 +22,7 @@ import java.util.List;
  * @param readFrom the mode set with CLIENT READ-FROM; null for none
  * @param unapplied the shards that may not have applied a cross-shard write of the client
  * @param isReadOnly whether the client has connected to the replica port
+ * @param isUnordered whether the client has sent CLIENT CAPA UNORDERED
  */
 public record SessionSnapshot(
     long id,
@@ -41,7 +42,8 @@ public record SessionSnapshot(
     ReadFrom readFrom,
     boolean touchesKeys,
     List<String> unapplied,
-    boolean isReadOnly) {
+    boolean isReadOnly,
+    boolean isUnordered) {
 
   /** Captures the state that another process needs to continue a session. */
   public static SessionSnapshot capture(ProxySession session) {
@@ -66,7 +68,8 @@ public record SessionSnapshot(
         info.readFrom,
         info.touchesKeys,
         session.crossShard.hasUnapplied() ? List.copyOf(session.crossShard.unapplied()) : List.of(),
-        info.isReadOnly());
+        info.isReadOnly(),
+        info.isUnordered);
   }
 
   /** Reads what {@link #toBytes} has written. */
@@ -90,7 +93,8 @@ public record SessionSnapshot(
         ReadFrom.of(in.readString()).orElse(null),
         in.readBoolean(),
         in.readList(WireReader::readString),
-        in.readBoolean());
+        in.readBoolean(),
+        in.hasMore() && in.readBoolean());
   }
 
   public byte[] toBytes() {
@@ -113,6 +117,7 @@ public record SessionSnapshot(
     out.writeBoolean(touchesKeys);
     out.writeList(unapplied, WireWriter::writeString);
     out.writeBoolean(isReadOnly);
+    out.writeBoolean(isUnordered);
     return out.toByteArray();
   }
 
@@ -130,6 +135,7 @@ public record SessionSnapshot(
     info.wantsMaintenanceNotices(maintenanceNoticesEnabled);
     info.readFrom = readFrom;
     info.touchesKeys = touchesKeys;
+    info.isUnordered = isUnordered;
     session.hasUsedShards = true;
     session.onPolicyChanged();
     session.select(db);

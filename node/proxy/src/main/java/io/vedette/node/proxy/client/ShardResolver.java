@@ -15,8 +15,8 @@ public interface ShardResolver {
    */
   int shardOf(CommandBatch request);
 
-  /** Whether each shard can execute its part of a request alone. */
-  boolean isDivisible(CommandBatch request);
+  /** Whether each shard may execute its part of a command's request alone. */
+  boolean isDivisible(ProxySession session, PendingCommand command, CommandBatch request);
 
   /** Continues a command on the shards that it needs; returns false if that is not possible. */
   boolean tryDelegate(ProxySession session, PendingCommand command, CommandBatch request);

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * @param backlog {@code tcp-backlog}
  * @param parkTimeoutMs the maximum time that a command waits for a master
  * @param parkMaxBytes the maximum total size of the commands that wait for masters
- * @param isAtomic whether multi-key commands that could be split by shard also run atomically
+ * @param atomicCommands {@code proxy-atomic-commands}
  * @param closesSubscribersOnLoss whether subscribers that may have missed messages are disconnected
  * @param coalesceUs the longest pause to batch requests; 0 for none
  * @param eventLoops the number of event loops, at least 1
@@ -58,7 +58,7 @@ public record ProxyConfig(
     int backlog,
     long parkTimeoutMs,
     long parkMaxBytes,
-    boolean isAtomic,
+    AtomicCommandsMode atomicCommands,
     boolean closesSubscribersOnLoss,
     int coalesceUs,
     int eventLoops,

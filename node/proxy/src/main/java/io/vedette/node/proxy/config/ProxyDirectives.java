@@ -75,9 +75,9 @@ public final class ProxyDirectives {
   public static final Directive<Long> PARK_BYTES =
       Directive.memory("proxy-park-max-bytes", 64L << 20, 0, Long.MAX_VALUE).immutable();
 
-  /** Whether MGET, MSET, DEL and similar commands are atomic across shards. */
-  public static final Directive<Boolean> ATOMIC =
-      Directive.yesNo("proxy-atomic-commands", false).immutable();
+  /** Whether multi-key commands are atomic, and pipelines keep their order, across shards. */
+  public static final Directive<AtomicCommandsMode> ATOMIC =
+      Directive.choice("proxy-atomic-commands", AtomicCommandsMode.AUTO).immutable();
 
   /** Whether subscribers are disconnected when they may have missed messages. */
   public static final Directive<Boolean> CLOSE_SUBSCRIBERS =

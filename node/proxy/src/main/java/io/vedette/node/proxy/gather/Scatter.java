@@ -61,6 +61,17 @@ public final class Scatter {
     spread(place, session, null, session.preface(), batch, command, spec);
   }
 
+  /** Splits a read that has no position in the reply order yet. */
+  public void spread(
+      PendingCommand place,
+      ProxySession session,
+      byte[] preface,
+      CommandBatch batch,
+      int command,
+      CommandSpec spec) {
+    spread(place, session, null, preface, batch, command, spec);
+  }
+
   /**
    * Splits a command or subrequest that was queued on an upstream connection, after its keys have
    * ceased to be on one shard.
@@ -224,7 +235,8 @@ public final class Scatter {
     return ALL_KEYS_COMMANDS.contains(spec.name());
   }
 
-  private void scatterAllKeysCommand(
+  /** Sends a command on the whole keyspace to every shard, and answers {@code place}. */
+  public void scatterAllKeysCommand(
       ProxySession session, PendingCommand place, CommandSpec spec, byte[] request) {
     int shards = core.routing().shards();
     Gather gather =

@@ -404,7 +404,7 @@ public final class LocalCommands {
 
     session.info().wantsMaintenanceNotices(false);
     session.info().confirmedBy(null);
-    session.info().resetReadOptions();
+    session.info().resetRoutingOptions();
     session.output.replyMode(ReplyMode.ON);
     users.onConnected(session.info());
     session.onPolicyChanged();

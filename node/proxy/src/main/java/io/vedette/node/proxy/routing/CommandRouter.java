@@ -4,6 +4,7 @@ import io.vedette.node.proxy.blocking.MultiShardWaits;
 import io.vedette.node.proxy.client.CommandDispatch;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.CrossShardCommands;
+import io.vedette.node.proxy.client.PipelineRun;
 import io.vedette.node.proxy.client.ProxyClientInfo;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxyMonitors;
@@ -57,6 +58,8 @@ public final class CommandRouter implements CommandDispatch {
   private final TransactionRouter transactions;
   private final ReplicaReadRouter replicaReads;
   private final PipelineRules rules;
+  private final PipelinePlanner planner;
+  private final TransactionForwarder forwarder;
 
   public CommandRouter(ProxyCore core, CommandTable table, LocalCommands local) {
     this.core = core;
@@ -68,10 +71,13 @@ public final class CommandRouter implements CommandDispatch {
     this.pubSub = new PubSubRoutes(core);
     this.scripts = new ScriptBroadcast(core);
     this.transactions = new TransactionRouter(core, routes, scatter, local, scripts);
-    this.replicaReads = new ReplicaReadRouter(core, table, routes, local.config().isAtomic());
-    this.rules = new PipelineRules(core, table, routes, local.config());
-    core.shardResolver(new KeyShardResolver(core, table, routes, scatter, pops, local.config()));
-    core.across(new TransactionForwarder(core, local.registry().crossShardTransactions()));
+    this.replicaReads = new ReplicaReadRouter(core, table, routes);
+    this.rules = new PipelineRules(core, table, routes);
+    this.planner = new PipelinePlanner(core, table, routes);
+    this.forwarder = new TransactionForwarder(core, local.registry().crossShardTransactions());
+    core.atomicity().setMode(local.config().atomicCommands());
+    core.shardResolver(new KeyShardResolver(core, table, routes, scatter, pops));
+    core.across(forwarder);
   }
 
   @Override
@@ -156,12 +162,19 @@ public final class CommandRouter implements CommandDispatch {
   }
 
   private boolean route(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
-    if (!needsDedicatedConnection(session, batch, command, spec)) {
-      return dispatch(session, batch, command, spec);
+    boolean hasStarted;
+    if (needsDedicatedConnection(session, batch, command, spec)) {
+      // Commands on different connections could overtake each other.
+      hasStarted =
+          !session.hasUnanswered()
+              && session.transaction.startDedicated(() -> dispatch(session, batch, command, spec));
+    } else {
+      hasStarted = dispatch(session, batch, command, spec);
     }
-    // Commands on different connections could overtake each other.
-    return !session.hasUnanswered()
-        && session.transaction.startDedicated(() -> dispatch(session, batch, command, spec));
+    if (hasStarted) {
+      planner.onStarted(session, batch, command, spec);
+    }
+    return hasStarted;
   }
 
   private boolean needsDedicatedConnection(
@@ -201,6 +214,9 @@ public final class CommandRouter implements CommandDispatch {
       transactions.queue(session, batch, command, spec);
       return true;
     }
+    if (session.run.kind() == PipelineRun.Kind.READS) {
+      return tryAddToRun(session, batch, command, spec, SlotRouting.ANY_SHARD);
+    }
     switch (route) {
       case LOCAL, ALWAYS_LOCAL -> {
         return local.run(session, batch, command, spec);
@@ -230,6 +246,14 @@ public final class CommandRouter implements CommandDispatch {
         } else if (route == Route.WAIT) {
           session.crossShard.requireAppliedCommits();
           scatter.await(session, batch, command, spec);
+        } else if (isAtomicOnAllKeys(session, spec)) {
+          // KEYS is too slow to repeat, and a shard counts migrating keys only after a delay.
+          return spec.name().equals("dbsize")
+                  && core.atomicity().canValidateReads()
+                  && !isResharding()
+              ? forwarder.tryRead(
+                  session, new CrossShardCommands(CommandText.of(batch, command), false))
+              : across(session, batch, command, spec);
         } else if (spec.isWrite() && isResharding()) {
           // While slots move, run the write as one cross-shard transaction. Separate requests could
           // reach one shard before the move and another shard after it.
@@ -263,13 +287,22 @@ public final class CommandRouter implements CommandDispatch {
     return true;
   }
 
-  /**
-   * Returns false if the command must wait for the client's scripts or cross-shard transactions.
-   */
+  /** Returns false if the command must wait for the replies to the client's earlier commands. */
   private boolean tryFollowEarlierCommands(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, Route route) {
+    boolean isPlanned = session.run.contains(command);
     if (session.crossShard.hasOpenGroup()) {
+      if (isPlanned && session.run.kind() != PipelineRun.Kind.ORDERED) {
+        return true;
+      }
+      if (session.run.kind() == PipelineRun.Kind.READS) {
+        return false;
+      }
+      session.run.clear();
       return rules.mayJoinGroup(session, batch, command, spec);
+    }
+    if (!isPlanned && !planner.tryBeginRun(session, batch, command, spec)) {
+      return false;
     }
     if (!session.queue().isRegular() && !rules.mayFollowIrregular(session, batch, command, spec)) {
       return false;
@@ -283,6 +316,14 @@ public final class CommandRouter implements CommandDispatch {
       return false;
     }
     return true;
+  }
+
+  /** Any key is a valid reply to RANDOMKEY, so it needs no locks. */
+  private boolean isAtomicOnAllKeys(ProxySession session, CommandSpec spec) {
+    return spec.isForAllKeys()
+        && session.isAtomic()
+        && core.routing().shards() > 1
+        && !spec.name().equals("randomkey");
   }
 
   private boolean isResharding() {
@@ -322,7 +363,7 @@ public final class CommandRouter implements CommandDispatch {
   private boolean callScript(
       ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
     ScriptScope scope = ScriptLookup.scopeOf(core, session, batch, command, spec, shard);
-    if (session.crossShard.hasOpenGroup() || scope == ScriptScope.CROSS_SHARD) {
+    if (session.isGrouping() || scope == ScriptScope.CROSS_SHARD) {
       return across(session, batch, command, spec);
     }
     if (scope == ScriptScope.UNPROVEN && !session.mayStartUnprovenScript(shard)) {
@@ -345,23 +386,53 @@ public final class CommandRouter implements CommandDispatch {
 
   private boolean publish(ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
     int shard = shardOf(batch, command, spec);
-    return core.publishOrder().mayPublish(session, shard)
-        && sendOrJoinGroup(session, batch, command, spec, shard);
-  }
-
-  private boolean sendOrJoinGroup(
-      ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
+    if (!core.publishOrder().mayPublish(session, shard)) {
+      return false;
+    }
     if (!session.crossShard.hasOpenGroup()) {
       send(session, batch, command, spec, shard);
       return true;
     }
-    if (!PipelineRules.behavesAlikeInGroup(session, spec)) {
+    // Inside the transaction, it would keep the proxy from resending the writes after a failover.
+    byte[] request = CommandText.of(batch, command);
+    PendingCommand pending =
+        begin(
+            session,
+            batch,
+            command,
+            spec,
+            RouteTable.effectOf(spec, batch, command),
+            request.length);
+    session
+        .crossShard
+        .openGroup()
+        .addMessage(() -> {
+          int owner = core.shardResolver().shardOf(CommandBatch.wrap(request));
+          pending.submit(session.sharedUpstream(core.shard(owner)), request, 0, request.length);
+        });
+    return true;
+  }
+
+  private boolean sendOrJoinGroup(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
+    if (session.isGrouping()
+        && (session.run.isTransaction() || PipelineRules.behavesAlikeInGroup(session, spec))
+        && tryAddToRun(session, batch, command, spec, shard)) {
+      return true;
+    }
+    if (session.crossShard.hasOpenGroup()) {
       return false;
     }
+    send(session, batch, command, spec, shard);
+    return true;
+  }
+
+  private boolean tryAddToRun(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec, int shard) {
     byte[] request = CommandText.of(batch, command);
     CrossShardCommands plain =
         new CrossShardCommands(request, false, spec.mayReplicate(), false, List.of(), null, 1);
-    return session.crossShard.openGroup().tryAddPlain(plain, shard);
+    return forwarder.tryAddToRun(session, plain, shard);
   }
 
   /** Runs the command as a cross-shard transaction, coordinated by one of its keys' shards. */
@@ -469,7 +540,7 @@ public final class CommandRouter implements CommandDispatch {
     int shard = shardOf(batch, command, spec);
     if (shard != SlotRouting.CROSS) {
       return sendOrJoinGroup(session, batch, command, spec, shard);
-    } else if (local.config().isAtomic()) {
+    } else if (session.isAtomic() && (spec.isWrite() || session.reads() == null)) {
       return across(session, batch, command, spec);
     } else {
       scatter.spread(session, batch, command, spec);

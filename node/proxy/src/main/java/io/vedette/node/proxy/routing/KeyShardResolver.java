@@ -6,7 +6,6 @@ import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.ShardResolver;
 import io.vedette.node.proxy.client.SlotRouting;
-import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.gather.Scatter;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.protocol.command.CommandSpec;
@@ -38,16 +37,13 @@ final class KeyShardResolver implements ShardResolver {
   private final RouteTable routes;
   private final Scatter scatter;
   private final MultiShardWaits pops;
-  private final ProxyConfig config;
 
   KeyShardResolver(
       ProxyCore core,
       CommandTable table,
       RouteTable routes,
       Scatter scatter,
-      MultiShardWaits pops,
-      ProxyConfig config) {
-    this.config = config;
+      MultiShardWaits pops) {
     this.core = core;
     this.table = table;
     this.routes = routes;
@@ -140,8 +136,9 @@ final class KeyShardResolver implements ShardResolver {
   }
 
   @Override
-  public boolean isDivisible(CommandBatch request) {
-    return routes.of(specOf(request, request.size() - 1)) == Route.MANY_KEYS && !config.isAtomic();
+  public boolean isDivisible(ProxySession session, PendingCommand command, CommandBatch request) {
+    return routes.of(specOf(request, request.size() - 1)) == Route.MANY_KEYS
+        && (!command.isWhole() || !session.isAtomic());
   }
 
   @Override
@@ -152,7 +149,7 @@ final class KeyShardResolver implements ShardResolver {
       pops.takeOver(session, command, request, last, spec);
       return true;
     }
-    if (!isDivisible(request)) {
+    if (!isDivisible(session, command, request)) {
       CrossShardCommands joint = joint(request, command.route().missingKeys());
       if (joint != null) {
         core.across().run(session, command, joint);

@@ -3,7 +3,6 @@ package io.vedette.node.proxy.routing;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.SlotRouting;
-import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.protocol.command.CommandCategory;
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandSpec;
@@ -21,13 +20,11 @@ final class PipelineRules {
   private final ProxyCore core;
   private final CommandTable table;
   private final RouteTable routes;
-  private final ProxyConfig config;
 
-  PipelineRules(ProxyCore core, CommandTable table, RouteTable routes, ProxyConfig config) {
+  PipelineRules(ProxyCore core, CommandTable table, RouteTable routes) {
     this.core = core;
     this.table = table;
     this.routes = routes;
-    this.config = config;
   }
 
   /**
@@ -59,12 +56,14 @@ final class PipelineRules {
    * its end, and is not retried after a failover if it publishes.
    */
   static boolean behavesAlikeInGroup(ProxySession session, CommandSpec spec) {
-    boolean mayUnblock =
-        spec.isWrite()
-            && (spec.has(CommandCategory.LIST)
-                || spec.has(CommandCategory.SORTEDSET)
-                || spec.has(CommandCategory.STREAM));
-    return !mayUnblock && !spec.has(CommandFlag.PUBLISHES) && session.preface() == null;
+    return !mayUnblock(spec) && !spec.has(CommandFlag.PUBLISHES) && session.preface() == null;
+  }
+
+  static boolean mayUnblock(CommandSpec spec) {
+    return spec.isWrite()
+        && (spec.has(CommandCategory.LIST)
+            || spec.has(CommandCategory.SORTEDSET)
+            || spec.has(CommandCategory.STREAM));
   }
 
   /**
@@ -117,7 +116,7 @@ final class PipelineRules {
       }
       if (next.runsScript()
           || CommandShard.of(core.routing(), batch, i, next) == SlotRouting.CROSS) {
-        return route == Route.ONE_SHARD || config.isAtomic();
+        return route == Route.ONE_SHARD || session.isAtomic();
       }
     }
     return false;

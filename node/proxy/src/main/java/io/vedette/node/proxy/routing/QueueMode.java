@@ -12,6 +12,10 @@ enum QueueMode {
   /** Sent in the MULTI/EXEC block, and reads every shard atomically with the other commands. */
   READS_ALL_SHARDS,
 
+  /**
+   * {@link #READS_ALL_SHARDS} under {@code proxy-atomic-commands}; otherwise deferred if sharded.
+   */
+  READS_ALL_SHARDS_IF_ATOMIC,
   /** Sent in the MULTI/EXEC block, and changes every shard atomically with the other commands. */
   CHANGES_ALL_SHARDS,
 
@@ -57,7 +61,7 @@ enum QueueMode {
     return switch (route) {
       case ONE_SHARD, ANY_SHARD, SORT, MANY_KEYS, PUBLISH, BLOCKING -> BLOCK;
       case ALL_SHARDS -> ofAllShards(name);
-      case SCAN -> DEFERRED_IF_SHARDED;
+      case SCAN -> READS_ALL_SHARDS_IF_ATOMIC;
       case WAIT -> DEFERRED;
       case SNAPSHOT -> spec.has(CommandFlag.NO_MULTI) ? REFUSED : DEFERRED;
       case LOCAL -> ofLocal(name);
@@ -70,6 +74,7 @@ enum QueueMode {
   private static QueueMode ofAllShards(String name) {
     return switch (name) {
       case "dbsize", "keys" -> READS_ALL_SHARDS;
+      case "randomkey" -> READS_ALL_SHARDS_IF_ATOMIC;
       case "flushdb",
           "flushall",
           "swapdb",

@@ -26,17 +26,13 @@ final class ReplicaReadRouter {
       Set.of("hscan", "sscan", "zscan", "touch", "object", "memory");
 
   private final ProxyCore core;
-  private final boolean isAtomic;
 
   /** Whether a replica may serve each command, indexed by command ID. */
   private final boolean[] isPlainRead;
 
-  /**
-   * @param isAtomic {@code proxy-atomic-commands}
-   */
-  ReplicaReadRouter(ProxyCore core, CommandTable table, RouteTable routes, boolean isAtomic) {
+  ReplicaReadRouter(ProxyCore core, CommandTable table, RouteTable routes) {
     this.core = core;
-    this.isAtomic = isAtomic;
+
     this.isPlainRead = new boolean[table.size()];
     for (int id = 0; id < isPlainRead.length; id++) {
       CommandSpec spec = table.byId(id);
@@ -69,7 +65,7 @@ final class ReplicaReadRouter {
       if (shard != SlotRouting.CROSS) {
         return session.reads().tryBegin(Access.REPLICA, core.shard(shard));
       }
-      if (route == Route.MANY_KEYS && !isAtomic) {
+      if (route == Route.MANY_KEYS) {
         return session.reads().tryBegin(Access.REPLICA, null);
       }
     }

@@ -106,18 +106,28 @@ final class TransactionRouter {
         }
       }
       case DEFERRED -> defer(session, batch, command, spec);
-      case DEFERRED_IF_SHARDED -> {
-        if (core.routing().shards() > 1) {
-          defer(session, batch, command, spec);
+      case READS_ALL_SHARDS_IF_ATOMIC -> {
+        if (session.isAtomic()) {
+          transaction.queueForAllShards(batch, command, false, false);
         } else {
-          queueInBlock(session, batch, command, spec);
+          deferIfSharded(session, batch, command, spec);
         }
       }
+      case DEFERRED_IF_SHARDED -> deferIfSharded(session, batch, command, spec);
       case REFUSED ->
           transaction.refuse(
               "ERR "
                   + spec.name().toUpperCase(Locale.ROOT).replace('|', ' ')
                   + " inside MULTI is not possible through the proxy");
+    }
+  }
+
+  private void deferIfSharded(
+      ProxySession session, CommandBatch batch, int command, CommandSpec spec) {
+    if (core.routing().shards() > 1) {
+      defer(session, batch, command, spec);
+    } else {
+      queueInBlock(session, batch, command, spec);
     }
   }
 

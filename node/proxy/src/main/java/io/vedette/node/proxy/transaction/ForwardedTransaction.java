@@ -21,11 +21,12 @@ import io.vedette.protocol.resp.TransactionRequest;
 import io.vedette.protocol.resp.UndeclaredKeys;
 import io.vedette.runtime.state.ProtocolState;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /**
- * A client's cross-shard commands on their way to a coordinator, which is the shard of the first
- * key.
+ * A client's cross-shard commands on their way to a coordinator, which is the shard of one of their
+ * keys.
  *
  * <pre>
  * CREATED --> BINDING_WATCHES --all bound--> SUBMITTED
@@ -77,10 +78,14 @@ final class ForwardedTransaction {
   private final boolean mayAnswerEarly;
 
   private State state = State.CREATED;
+  private long retryUntilMs = Long.MAX_VALUE;
   private String watchToken = "";
   private int watchConnections;
   private int unboundWatches;
   private ShardState coordinator;
+
+  /** The shards for which the request in flight has acquired its coordinator; otherwise null. */
+  private BitSet acquired;
 
   ForwardedTransaction(
       ProxyCore core, ProxySession session, PendingCommand place, CrossShardCommands commands) {
@@ -119,6 +124,11 @@ final class ForwardedTransaction {
     return keys.isEmpty() ? List.of() : keys.stream().map(RespArrayBuilder::text).toList();
   }
 
+  /** Passes a refusal on after this time, instead of retrying until the timeout. */
+  void limitRetries(long limitMs) {
+    retryUntilMs = core.nowMs() + limitMs;
+  }
+
   void start() {
     on(null, 0, 0);
   }
@@ -138,6 +148,10 @@ final class ForwardedTransaction {
         }
       }
       case SUBMITTED -> {
+        if (acquired != null) {
+          core.coordinators().release(acquired);
+          acquired = null;
+        }
         if (reply[from] == '*') {
           onResult(reply, from, to);
         } else {
@@ -180,9 +194,19 @@ final class ForwardedTransaction {
     return part;
   }
 
-  private ShardState shardOfFirstKey() {
-    byte[] key = keys.isEmpty() ? new byte[0] : keys.getFirst();
-    return core.shard(core.routing().shardOf(key, 0, key.length));
+  /** A script is cheapest on the shard of its first key, and reads and watches share no commit. */
+  private int chooseCoordinator() {
+    int first = shardOf(keys.isEmpty() ? new byte[0] : keys.getFirst());
+    if (keys.isEmpty() || !commands.writes() || commands.callsScripts() || !watchedKeys.isEmpty()) {
+      return first;
+    }
+    acquired = new BitSet();
+    keys.forEach(key -> acquired.set(shardOf(key)));
+    return core.coordinators().acquire(acquired, first);
+  }
+
+  private int shardOf(byte[] key) {
+    return core.routing().shardOf(key, 0, key.length);
   }
 
   private void submit() {
@@ -192,7 +216,7 @@ final class ForwardedTransaction {
       return;
     }
     transitionTo(State.SUBMITTED);
-    coordinator = shardOfFirstKey();
+    coordinator = core.shard(chooseCoordinator());
     PendingCommand part = part(Kind.TRANSACTION);
     part.setWaitId(core.nextWaitId());
     part.request().setCarried(parsed);
@@ -230,7 +254,7 @@ final class ForwardedTransaction {
   }
 
   private void retry(String error) {
-    if (requester.queue().tryRetryLater(() -> on(null, 0, 0))) {
+    if (core.nowMs() < retryUntilMs && requester.queue().tryRetryLater(() -> on(null, 0, 0))) {
       transitionTo(State.BACKING_OFF);
     } else {
       place.fail(error);

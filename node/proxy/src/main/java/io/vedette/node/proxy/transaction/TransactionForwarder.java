@@ -5,6 +5,7 @@ import io.vedette.node.proxy.client.CrossShardExecutor;
 import io.vedette.node.proxy.client.CrossShardState;
 import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
+import io.vedette.node.proxy.client.SlotRouting;
 import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import java.util.concurrent.atomic.LongAdder;
@@ -41,6 +42,36 @@ public final class TransactionForwarder implements CrossShardExecutor {
         session.begin(commands.writes() ? Kind.WRITE : Kind.READ, commands.requests().length);
     session.pauseUntilAnswered();
     run(session, place, commands);
+    return true;
+  }
+
+  /**
+   * Starts a command of a run of reads, or of a run that is a transaction. Returns false if it does
+   * not fit into the run's group.
+   */
+  public boolean tryAddToRun(ProxySession session, CrossShardCommands command, int shard) {
+    if (session.crossShard.hasOpenGroup()) {
+      return session.crossShard.openGroup().tryAddPlain(command, shard);
+    }
+    CrossShardState.Group group =
+        session.run.isTransaction()
+            ? new TransactionGroup(core, session)
+            : new ReadGroup(core, session, this::count);
+    if (session.hasUnanswered() || !group.tryAddPlain(command, shard)) {
+      return false;
+    }
+    session.crossShard.open(group);
+    return true;
+  }
+
+  /** Starts a validated read alone. Returns false if it must wait for the earlier replies. */
+  public boolean tryRead(ProxySession session, CrossShardCommands read) {
+    if (session.hasUnanswered()) {
+      return false;
+    }
+    ReadGroup group = new ReadGroup(core, session, this::count);
+    group.tryAddPlain(read, SlotRouting.CROSS);
+    group.submit();
     return true;
   }
 

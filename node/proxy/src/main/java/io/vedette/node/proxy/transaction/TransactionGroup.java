@@ -26,10 +26,13 @@ import java.util.Map;
  * run as one transaction, so they share its round trips and its commit, and take effect in their
  * order.
  */
-final class TransactionGroup implements CrossShardState.Group {
-  private static final int MAX_MEMBERS = 256;
-  private static final int MAX_BYTES = 64 * 1024;
+public final class TransactionGroup implements CrossShardState.Group {
+  public static final int MAX_MEMBERS = 256;
+  public static final int MAX_BYTES = 64 * 1024;
   private static final long MIN_OUTAGE_MS = 500;
+
+  /** A shard that lacks a majority refuses transactions, but may serve the commands one by one. */
+  private static final long MAX_OPTIONAL_RETRY_MS = 250;
 
   /**
    * The errors of a transaction that had no effect, and that may concern only some of its commands.
@@ -49,7 +52,12 @@ final class TransactionGroup implements CrossShardState.Group {
   private final ProxyCore core;
   private final ProxySession session;
   private final List<Member> members = new ArrayList<>(1);
+  private final List<Runnable> messages = new ArrayList<>(0);
   private int bytes;
+  private boolean writes;
+
+  /** Whether the transaction only saves round trips, and its commands can also run alone. */
+  private final boolean isOptional;
 
   /** A request that publishes is not retried after a failover, so it takes no other members. */
   private boolean publishes;
@@ -60,18 +68,34 @@ final class TransactionGroup implements CrossShardState.Group {
   TransactionGroup(ProxyCore core, ProxySession session) {
     this.core = core;
     this.session = session;
+    this.isOptional = session.run.isTransaction();
   }
 
   @Override
   public boolean tryAdd(CrossShardCommands commands) {
-    return (members.isEmpty() || commands.writes() == writes())
-        && tryAppend(commands, SlotRouting.CROSS);
+    // The messages of a script or transaction must not overtake those that wait for the group.
+    boolean mayJoin =
+        messages.isEmpty()
+            && (members.isEmpty() || commands.writes() == writes || writes && isOptional);
+    return mayJoin && tryAppend(commands, SlotRouting.CROSS);
   }
 
   @Override
   public boolean tryAddPlain(CrossShardCommands command, int shard) {
     // A write would make the locks of a read-only group exclusive and durable.
-    return (writes() || !command.writes()) && !isChangingSiteRole() && tryAppend(command, shard);
+    return (members.isEmpty() || writes || !command.writes())
+        && !isChangingSiteRole()
+        && tryAppend(command, shard);
+  }
+
+  @Override
+  public void addMessage(Runnable publish) {
+    messages.add(publish);
+  }
+
+  /** Adds a read that already has its position in the reply order. */
+  void adopt(PendingCommand place, CrossShardCommands read, int shard) {
+    members.add(new Member(place, read, new Need(shard, false)));
   }
 
   /** In those roles, a cluster serves plain reads but no transactions. */
@@ -94,14 +118,11 @@ final class TransactionGroup implements CrossShardState.Group {
       return false;
     }
     bytes += length;
+    writes |= commands.writes() || isOptional && session.run.writes();
     PendingCommand place = session.begin(commands.writes() ? Kind.WRITE : Kind.READ, length);
     place.timing().describeCrossShard(commands.requests(), commands.isTransaction());
     members.add(new Member(place, commands, new Need(shard, commands.writes())));
     return true;
-  }
-
-  private boolean writes() {
-    return members.getFirst().commands.writes();
   }
 
   @Override
@@ -116,17 +137,20 @@ final class TransactionGroup implements CrossShardState.Group {
     boolean callsScripts = members.stream().anyMatch(member -> member.commands.callsScripts());
     CrossShardCommands all =
         new CrossShardCommands(
-            requests.toByteArray(), true, writes(), callsScripts, List.of(), null, 0);
+            requests.toByteArray(), true, writes, callsScripts, List.of(), null, 0);
     ForwardedTransaction transaction =
         new ForwardedTransaction(
             core, session, part(0, (_, reply, from, to) -> onReply(reply, from, to)), all);
     members.forEach(member -> transaction.describeTo(member.place));
+    if (isOptional) {
+      transaction.limitRetries(MAX_OPTIONAL_RETRY_MS);
+    }
     transaction.start();
   }
 
   private PendingCommand part(int member, ReplyCollector collector) {
     PendingCommand place = members.get(member).place;
-    PendingCommand part = core.pool().take(session, writes() ? Kind.WRITE : Kind.READ);
+    PendingCommand part = core.pool().take(session, writes ? Kind.WRITE : Kind.READ);
     part.request().setDb(place.request().db());
     part.replyTo(collector);
     return part;
@@ -134,17 +158,19 @@ final class TransactionGroup implements CrossShardState.Group {
 
   /** Runs the commands from this index on as separate transactions, one after another. */
   private void runAlone(int index) {
+    if (index == members.size()) {
+      sendMessages();
+      return;
+    }
     Member member = members.get(index);
     if (outages.get(member.need) instanceof byte[] error) {
       member.place.answer(error);
-      if (index + 1 < members.size()) {
-        runAlone(index + 1);
-      }
+      runAlone(index + 1);
       return;
     }
     PendingCommand place = member.place;
     long startMs = core.nowMs();
-    if (index + 1 < members.size()) {
+    if (index + 1 < members.size() || !messages.isEmpty()) {
       place =
           part(
               index,
@@ -167,17 +193,26 @@ final class TransactionGroup implements CrossShardState.Group {
   private void onReply(byte[] reply, int from, int to) {
     if (reply[from] == '*') {
       distribute(Arrays.copyOfRange(reply, from, to));
+      sendMessages();
       return;
     }
     String error = RespArrayBuilder.text(reply, from, to - from);
     if (PARTIAL_REFUSALS.stream().anyMatch(error::startsWith)) {
+      runAlone(0);
+    } else if (isOptional && isRefusal(reply, from, to)) {
+      core.atomicity().pauseOptionalTransactions(core.nowMs());
       runAlone(0);
     } else if (hasPlainMembers() && isRefusal(reply, from, to)) {
       // A read must not fail because writes are refused, nor a command because of another's shard.
       runAlone(0);
     } else {
       members.forEach(member -> member.place.answer(RespArrayBuilder.bytes(error)));
+      sendMessages();
     }
+  }
+
+  private void sendMessages() {
+    messages.forEach(Runnable::run);
   }
 
   private boolean hasPlainMembers() {

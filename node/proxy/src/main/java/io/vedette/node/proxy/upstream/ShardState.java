@@ -211,6 +211,9 @@ public final class ShardState extends KnownMaster {
   void setReadSettings(ReadSettings newReadSettings) {
     ReadSettings before = readSettings;
     readSettings = newReadSettings;
+    if (newReadSettings != null) {
+      core.setConfirmsWrites(newReadSettings.confirmPolicy() != ConfirmPolicy.NO);
+    }
     if (newReadSettings != null && newReadSettings.changesModesOf(before)) {
       core.policiesChanged();
     }

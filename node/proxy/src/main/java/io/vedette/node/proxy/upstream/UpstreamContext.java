@@ -12,6 +12,9 @@ public interface UpstreamContext extends SubscriptionContext, QueueContext {
   /** Applies the slow log settings that a master has reported. */
   void setSlowLogRules(SlowLogRules rules);
 
+  /** Called when a master reports whether its {@code confirm-writes} differs from {@code no}. */
+  void setConfirmsWrites(boolean confirmsWrites);
+
   Topology topology();
 
   KnownScripts scripts();

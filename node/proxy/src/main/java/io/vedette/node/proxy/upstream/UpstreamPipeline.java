@@ -1,5 +1,6 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
 import io.vedette.node.proxy.upstream.codec.ShardError;
 import io.vedette.node.proxy.upstream.link.UpstreamHeartbeat;
 import io.vedette.node.proxy.upstream.once.InDoubtResolver;
@@ -30,6 +31,8 @@ import java.util.stream.Stream;
  * requests.
  */
 final class UpstreamPipeline {
+  private static final byte[] EMPTY_REPLY = ReplyBytes.ascii("+\r\n");
+
   private final UpstreamContext core;
   private final UpstreamWindow window = new UpstreamWindow();
   private final UpstreamConnection upstream;
@@ -302,6 +305,10 @@ final class UpstreamPipeline {
   /** Delivers a large reply without copying it; returns false if the reply must be inspected. */
   boolean tryDeliver(PagedBytes reply) {
     PendingCommand command = sentCount == 0 ? null : queue.get(0);
+    if (command != null && command.dropsReply(reply.length())) {
+      onReply(EMPTY_REPLY, 0, EMPTY_REPLY.length);
+      return true;
+    }
     if (command == null
         || forwarding.concernsNextReply()
         || !command.isPlain() && !command.isOwn()) {

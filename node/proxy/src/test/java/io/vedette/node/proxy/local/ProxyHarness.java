@@ -9,6 +9,7 @@ import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.SiblingLoop;
 import io.vedette.node.proxy.client.reply.ClientOutput;
+import io.vedette.node.proxy.config.AtomicCommandsMode;
 import io.vedette.node.proxy.config.DatabaseDirectives;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.config.ProxySettings;
@@ -127,7 +128,7 @@ public final class ProxyHarness implements ProxyCore.Shell {
             511,
             parkTimeoutMs,
             PARK_MAX_BYTES,
-            isAtomic,
+            isAtomic ? AtomicCommandsMode.YES : AtomicCommandsMode.NO,
             false,
             0,
             1,

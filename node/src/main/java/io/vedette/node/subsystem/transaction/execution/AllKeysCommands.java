@@ -4,7 +4,6 @@ import io.vedette.node.subsystem.transaction.isolation.KeyPatterns;
 import io.vedette.node.subsystem.transaction.isolation.TransactionCommand;
 import io.vedette.node.subsystem.transaction.message.Call;
 import io.vedette.node.subsystem.transaction.workspace.ScanPage;
-import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.Shard;
@@ -48,7 +47,7 @@ final class AllKeysCommands {
     // keys, and a flush makes them outdated.
     dispatcher.values.evictAll();
     if (command.spec().name().equals("scan")) {
-      return scan(command);
+      return command.call().isScripted() ? scan(command) : scanSeveralShards(command);
     }
     int slot =
         KeyPatterns.onlySlot(dispatcher.steps.topology().placement(), command.call().keyPattern());
@@ -81,6 +80,29 @@ final class AllKeysCommands {
     List<PendingReply> keys =
         replies.stream().filter(reply -> !CommandSplitter.isNull(reply.bytes())).toList();
     return keys.isEmpty() ? replies.getFirst() : keys.get(random.nextInt(keys.size()));
+  }
+
+  /** Continues on the next shard while fewer than COUNT keys are found, as the proxy does. */
+  private PendingReply scanSeveralShards(TransactionCommand command) {
+    PendingReply first = scan(command);
+    if (first.bytes()[0] == '-') {
+      return first;
+    }
+    long count = ScanOptions.parseWithType(command.toExecution(), 2).count();
+    ScanPage page = ScanPage.of(first.bytes());
+    while (page.cursor() != 0
+        && ClusterCursor.inShard(page.cursor()) == 0
+        && page.keyCount() < count) {
+      List<byte[]> words = new ArrayList<>(command.call().words());
+      words.set(1, RespArrayBuilder.bytes(Long.toString(page.cursor())));
+      ScanPage next =
+          ScanPage.of(
+              scan(new TransactionCommand(
+                      command.call().withArguments(words), command.spec(), List.of()))
+                  .bytes());
+      page = new ScanPage(next.cursor(), CommandSplitter.merge(List.of(page.keys(), next.keys())));
+    }
+    return PendingReply.of(page.toReply());
   }
 
   /** Scans one page of one shard. The cursors are those of a SCAN through the proxy. */
@@ -124,11 +146,9 @@ final class AllKeysCommands {
       return reply;
     }
     ScanPage page = ScanPage.of(reply.bytes());
-    ReplyBuffer out = new ReplyBuffer();
-    out.array(2);
-    out.bulkLong(ClusterCursor.next(index, page.cursor(), end, counter));
-    out.raw(page.keys());
-    return PendingReply.of(out.toByteArray());
+    return PendingReply.of(
+        new ScanPage(ClusterCursor.next(index, page.cursor(), end, counter), page.keys())
+            .toReply());
   }
 
   private static boolean hasCount(Call scan) {

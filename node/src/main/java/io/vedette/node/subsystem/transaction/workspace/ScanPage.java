@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.transaction.workspace;
 
 import io.vedette.protocol.resp.Decimal;
+import io.vedette.protocol.resp.ReplyBuffer;
 import java.util.Arrays;
 
 /**
@@ -15,6 +16,18 @@ public record ScanPage(long cursor, byte[] keys) {
     int to = afterLine(reply, from);
     return new ScanPage(
         Decimal.parse(reply, from, to - from - 2), Arrays.copyOfRange(reply, to, reply.length));
+  }
+
+  public long keyCount() {
+    return Decimal.parse(keys, 1, afterLine(keys, 0) - 3);
+  }
+
+  public byte[] toReply() {
+    ReplyBuffer out = new ReplyBuffer();
+    out.array(2);
+    out.bulkLong(cursor);
+    out.raw(keys);
+    return out.toByteArray();
   }
 
   /** Returns the RESP array in a successful reply of any command of the SCAN family. */

@@ -60,6 +60,10 @@ public final class ReplyOrder {
     return inFlight >= window.commands() || inFlightBytes >= MAX_IN_FLIGHT_BYTES;
   }
 
+  public int inFlightCount() {
+    return inFlight;
+  }
+
   public long inFlightBytes() {
     return inFlightBytes;
   }

@@ -4,6 +4,7 @@ import io.vedette.node.proxy.upstream.link.KnownMaster;
 import io.vedette.node.proxy.upstream.queue.CommandRouting.Delegation;
 import io.vedette.node.proxy.upstream.queue.PendingCommand.Kind;
 import io.vedette.store.client.WaitCause;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -12,10 +13,11 @@ import java.util.List;
  * there, holds it or fails it.
  *
  * <p>The invariant: a command is on a connection only if each earlier command that it {@linkplain
- * CommandEffect#dependsOn depends on} is answered or ahead of it on that connection. Reads and
- * writes keep it without a check, because one shard means one connection. In all other cases the
- * command is held, and a {@link DispatchPass} examines it at the end of the loop iteration.
- * Confined to its event loop.
+ * CommandEffect#dependsOn depends on} is answered or ahead of it on that connection. An {@linkplain
+ * CommandRoute#setOrdered ordered} command also depends on the reads and writes of other shards.
+ * Other reads and writes keep the invariant without a check, because one shard means one
+ * connection. In all other cases the command is held, and a {@link DispatchPass} examines it at the
+ * end of the loop iteration. Confined to its event loop.
  */
 public final class CommandQueue {
   private static final long MIN_RETRY_DELAY_MS = 2;
@@ -39,6 +41,10 @@ public final class CommandQueue {
   private PendingCommand splitting;
 
   private long lastTimeoutMs = Long.MIN_VALUE;
+
+  /** The shards for which a command has timed out; null before the first. */
+  private BitSet timedOutShards;
+
   private long retryingSinceMs = NEVER;
 
   public CommandQueue(QueueContext loop) {
@@ -87,12 +93,14 @@ public final class CommandQueue {
     lastCarrier = carrier;
     command.route().setCarrierSwitchCount(carrierSwitchCount);
     onlyCarrier = isOnlyOn(carrier) ? carrier : null;
-    boolean keepsOrder = isRegular() && !effect.mayPublish() || onlyCarrier != null;
+    boolean keepsOrder =
+        isRegular() && !effect.mayPublish() && !command.route().isOrdered() || onlyCarrier != null;
     commands.insert(command, splitting);
+    command.restartTimeout(loop.nowMs());
     if (effect == CommandEffect.ANY || splitting != null) {
       commands.markIrregular(command);
     }
-    if (!keepsOrder || splitting != null) {
+    if (!keepsOrder || splitting != null || command.route().needsSeveralShards()) {
       hold(command, HoldReason.ROUTE);
     } else if (!tryDispatch(command)) {
       fail(command, CommandFailure.BUFFER_FULL);
@@ -121,9 +129,10 @@ public final class CommandQueue {
       return false;
     }
     // Waiting for the client's own commands does not count, unless they have waited in vain.
+    boolean hasWaitedInVain = lastTimeoutMs >= command.sinceMs();
     if (isNew
-        || command.holdReason() == HoldReason.EARLIER_COMMAND
-            && lastTimeoutMs < command.sinceMs()) {
+        ? !hasWaitedInVain || !timedOutShards.get(route.shard())
+        : command.holdReason() == HoldReason.EARLIER_COMMAND && !hasWaitedInVain) {
       command.restartTimeout(loop.nowMs());
     }
     if (carrier != route.lastUsed()) {
@@ -389,6 +398,8 @@ public final class CommandQueue {
   public void fail(PendingCommand command, CommandFailure cause) {
     if (command.route().lastUsed() != null && remainingMs(command) <= 0) {
       lastTimeoutMs = loop.nowMs();
+      timedOutShards = timedOutShards == null ? new BitSet() : timedOutShards;
+      timedOutShards.set(command.route().carrier().shard().index());
     }
     boolean isUnreachable =
         cause == CommandFailure.NO_MASTER || cause == CommandFailure.SHARD_REMOVED;

@@ -15,6 +15,7 @@ public final class CommandRoute {
   private List<byte[]> missingKeys;
   private List<byte[]> lockedKeys;
   private boolean mayBypass;
+  private boolean isOrdered;
 
   /** The proof behind the effect of an FCALL; otherwise null. */
   private FunctionProof proof;
@@ -32,6 +33,7 @@ public final class CommandRoute {
     missingKeys = null;
     lockedKeys = null;
     mayBypass = false;
+    isOrdered = false;
     proof = null;
   }
 
@@ -76,6 +78,15 @@ public final class CommandRoute {
     return mayBypass;
   }
 
+  /** Sets whether the command follows the client's earlier reads and writes on all shards. */
+  public void setOrdered(boolean isOrdered) {
+    this.isOrdered = isOrdered;
+  }
+
+  boolean isOrdered() {
+    return isOrdered;
+  }
+
   /** Returns the index of the shard that owns the keys now. */
   int shard() {
     return shard;
@@ -89,6 +100,11 @@ public final class CommandRoute {
       // A write to a whole shard also concerns the slots that have left it.
       effect = CommandEffect.ANY;
     }
+  }
+
+  /** Lets the queue run the command as a cross-shard transaction, in its turn. */
+  public void requireTransaction() {
+    missingKeys = List.of();
   }
 
   boolean needsSeveralShards() {

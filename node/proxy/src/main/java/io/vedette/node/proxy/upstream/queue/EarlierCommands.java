@@ -47,8 +47,10 @@ final class EarlierCommands {
     Carrier carrier = route.needsSeveralShards() ? null : route.carrier();
     Object[] onSameShard = onShardOf(later);
     for (CommandEffect earlier : EFFECTS) {
-      if (route.effect().dependsOn(earlier, true)) {
-        Object[] relevant = route.effect().dependsOn(earlier, false) ? onAllShards : onSameShard;
+      boolean isAcrossShards =
+          route.effect().dependsOn(earlier, false) || route.isOrdered() && !earlier.isOnlyMessage();
+      if (isAcrossShards || route.effect().dependsOn(earlier, true)) {
+        Object[] relevant = isAcrossShards ? onAllShards : onSameShard;
         if (relevant[earlier.ordinal()] != null && relevant[earlier.ordinal()] != carrier) {
           return true;
         }

@@ -174,6 +174,10 @@ public final class PendingCommand {
     collector = newCollector;
   }
 
+  public boolean dropsReply(long replyBytes) {
+    return collector != null && attempt.repliesToSkip() == 0 && collector.drops(replyBytes);
+  }
+
   public boolean hasCollector() {
     return collector != null;
   }

@@ -4,4 +4,11 @@ package io.vedette.node.proxy.upstream.queue;
 public interface ReplyCollector {
   /** Receives the reply to one subrequest. */
   void onPart(int index, byte[] bytes, int from, int to);
+
+  /**
+   * Whether the collector has no use for a reply of this size, and accepts an empty one instead.
+   */
+  default boolean drops(long replyBytes) {
+    return false;
+  }
 }
