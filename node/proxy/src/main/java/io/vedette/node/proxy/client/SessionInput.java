@@ -60,6 +60,7 @@ public final class SessionInput {
    */
   public boolean run(CommandBatch input) {
     batch = input;
+    session.queue().onInput(session.isAtomic());
     if (publishPermits != null) {
       publishPermits.clear();
     }

@@ -155,7 +155,7 @@ final class PipelinePlanner {
         // A shared connection sends small batches. During this wait, they add up to a longer run.
         return false;
       }
-      lookAhead(session.run, batch, command);
+      lookAhead(session, batch, command);
     }
     if (session.run.isTransaction()) {
       return !session.hasUnanswered();
@@ -226,7 +226,7 @@ final class PipelinePlanner {
    * Counts the steps that the next commands would take in sequence. With many, they become one
    * transaction. Otherwise the run extends over the commands that share the first one's shard.
    */
-  private void lookAhead(PipelineRun run, CommandBatch batch, int from) {
+  private void lookAhead(ProxySession session, CommandBatch batch, int from) {
     if (batch.size() - from < MIN_TRANSACTION_STEPS) {
       return;
     }
@@ -235,6 +235,7 @@ final class PipelinePlanner {
     int steps = 0;
     long bytes = 0;
     boolean writes = false;
+    boolean hasAllMasters = true;
     Type previous = Type.OTHER;
     int readsFrom = from;
     additions.clear();
@@ -260,16 +261,19 @@ final class PipelinePlanner {
             sameShardEnd = Math.min(sameShardEnd, readsFrom);
           }
           steps += continuesReads ? 0 : 1;
+          hasAllMasters &=
+              shard == SlotRouting.CROSS || !session.sharedUpstream(core.shard(shard)).isParking();
         }
         lastShard = shard;
         writes |= RouteTable.kindOf(spec) == PendingCommand.Kind.WRITE || spec.mayReplicate();
       }
       previous = type;
     }
-    if (steps >= MIN_TRANSACTION_STEPS) {
-      run.begin(Kind.TRANSACTION, end, writes);
+    // A transaction would hold the locks of the other shards while it waits for a master.
+    if (steps >= MIN_TRANSACTION_STEPS && hasAllMasters) {
+      session.run.begin(Kind.TRANSACTION, end, writes);
     } else {
-      run.begin(Kind.ORDERED, Math.max(Math.min(end, sameShardEnd), from + 1), writes);
+      session.run.begin(Kind.ORDERED, Math.max(Math.min(end, sameShardEnd), from + 1), writes);
     }
   }
 

@@ -128,7 +128,8 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     return numbering.isEnabled() || numbering.isResumed();
   }
 
-  boolean isParking() {
+  @Override
+  public boolean isParking() {
     return state() != UpstreamState.READY;
   }
 

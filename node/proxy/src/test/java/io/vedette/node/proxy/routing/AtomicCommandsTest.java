@@ -161,6 +161,23 @@ class AtomicCommandsTest {
     assertThat(received()).containsExactlyInAnyOrder("TRANSACT", "");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"GET a,DBSIZE", "SET a 1,GET b", "MGET a b,INCR a"})
+  void aPipelineWaitsOnceForAShardWithoutAMaster(String commands) {
+    proxy.link(1).lose();
+    client.send(String.join(",", repeated(5, commands)).split(","));
+    for (long waitedMs = 0; waitedMs < ProxyHarness.PARK_TIMEOUT_MS + 300; waitedMs += 5) {
+      for (String request : received().getFirst().split(", ")) {
+        if (!request.isEmpty()) {
+          reply(0, request.startsWith("MGET") ? "*1|$-1" : OLD);
+        }
+      }
+      proxy.advance(5);
+    }
+    assertThat(client.session.hasUnanswered()).isFalse();
+    assertThat(client.replies()).startsWith("-MASTERDOWN");
+  }
+
   @Test
   void theWritesForAnUnavailableShardShareOneTimeout() {
     client.send("DEL a", "DEL b", "DEL a");

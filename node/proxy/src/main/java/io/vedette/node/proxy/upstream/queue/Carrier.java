@@ -53,4 +53,7 @@ public interface Carrier extends WaitLocation {
 
   /** Invalidates all client-side caches if keys were tracked on this connection. */
   void invalidateClientCaches();
+
+  /** Whether a new command would wait, because no master accepts commands on this connection. */
+  boolean isParking();
 }

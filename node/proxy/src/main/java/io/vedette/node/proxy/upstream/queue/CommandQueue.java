@@ -47,6 +47,9 @@ public final class CommandQueue {
 
   private long retryingSinceMs = NEVER;
 
+  /** When the commands that are being submitted arrived, if they start in sequence. */
+  private long inputSinceMs = NEVER;
+
   public CommandQueue(QueueContext loop) {
     this.loop = loop;
   }
@@ -96,12 +99,14 @@ public final class CommandQueue {
     boolean keepsOrder =
         isRegular() && !effect.mayPublish() && !command.route().isOrdered() || onlyCarrier != null;
     commands.insert(command, splitting);
-    command.restartTimeout(loop.nowMs());
+    command.restartTimeout(inputSinceMs);
     if (effect == CommandEffect.ANY || splitting != null) {
       commands.markIrregular(command);
     }
     if (!keepsOrder || splitting != null || command.route().needsSeveralShards()) {
       hold(command, HoldReason.ROUTE);
+    } else if (hasWaitedInVain(command)) {
+      fail(command, CommandFailure.NO_MASTER);
     } else if (!tryDispatch(command)) {
       fail(command, CommandFailure.BUFFER_FULL);
     }
@@ -129,10 +134,9 @@ public final class CommandQueue {
       return false;
     }
     // Waiting for the client's own commands does not count, unless they have waited in vain.
-    boolean hasWaitedInVain = lastTimeoutMs >= command.sinceMs();
     if (isNew
-        ? !hasWaitedInVain || !timedOutShards.get(route.shard())
-        : command.holdReason() == HoldReason.EARLIER_COMMAND && !hasWaitedInVain) {
+        || command.holdReason() == HoldReason.EARLIER_COMMAND
+            && lastTimeoutMs < command.sinceMs()) {
       command.restartTimeout(loop.nowMs());
     }
     if (carrier != route.lastUsed()) {
@@ -414,6 +418,27 @@ public final class CommandQueue {
   }
 
   // ---- deadlines
+
+  /**
+   * Called for each batch of the client's input.
+   *
+   * @param isOrdered whether its commands wait for those on other shards
+   */
+  public void onInput(boolean isOrdered) {
+    inputSinceMs = isOrdered ? loop.nowMs() : NEVER;
+  }
+
+  /**
+   * Whether a new command has waited behind one that timed out on its shard, which is still
+   * unavailable. The timeouts of a pipeline would otherwise add up.
+   */
+  boolean hasWaitedInVain(PendingCommand command) {
+    CommandRoute route = command.route();
+    return route.lastUsed() == null
+        && lastTimeoutMs > command.sinceMs()
+        && timedOutShards.get(route.shard())
+        && route.carrier().isParking();
+  }
 
   /** Returns how much longer a command may wait for a master or a lock. */
   long remainingMs(PendingCommand command) {

@@ -119,6 +119,8 @@ final class DispatchPass {
     if (earlier.mustDelay(command)) {
       queue.setHoldReason(command, HoldReason.EARLIER_COMMAND);
       command.request().isolate();
+    } else if (queue.hasWaitedInVain(command)) {
+      fail(command, CommandFailure.NO_MASTER);
     } else if (!queue.tryDispatch(command)) {
       fail(command, CommandFailure.BUFFER_FULL);
     }
