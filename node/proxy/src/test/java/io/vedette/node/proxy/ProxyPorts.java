@@ -2,7 +2,7 @@ package io.vedette.node.proxy;
 
 import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.wire.SentinelDirectory;
-import io.vedette.node.proxy.config.AtomicCommandsMode;
+import io.vedette.node.proxy.client.AtomicCommandsMode;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.socket.ProxyPort;
 import io.vedette.protocol.topology.CopyLocation;

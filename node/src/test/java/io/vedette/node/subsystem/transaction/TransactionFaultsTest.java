@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.engine.reply.Durability;
-import io.vedette.node.proxy.config.AtomicCommandsMode;
+import io.vedette.node.proxy.client.AtomicCommandsMode;
 import io.vedette.node.proxy.local.ProxyHarness;
 import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.protocol.resp.Refusal;

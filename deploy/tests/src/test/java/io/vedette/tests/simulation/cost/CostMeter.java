@@ -2,7 +2,7 @@ package io.vedette.tests.simulation.cost;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.proxy.config.AtomicCommandsMode;
+import io.vedette.node.proxy.client.AtomicCommandsMode;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimClusterLayout;
 import io.vedette.tests.simulation.server.SimSentinelSettings;

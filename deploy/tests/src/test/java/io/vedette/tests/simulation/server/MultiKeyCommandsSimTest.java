@@ -3,7 +3,7 @@ package io.vedette.tests.simulation.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.client.Reply;
-import io.vedette.node.proxy.config.AtomicCommandsMode;
+import io.vedette.node.proxy.client.AtomicCommandsMode;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
 import io.vedette.tests.simulation.workload.SimRespConnection;

@@ -1,6 +1,5 @@
 package io.vedette.node.proxy.client;
 
-import io.vedette.node.proxy.config.AtomicCommandsMode;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.Topology;

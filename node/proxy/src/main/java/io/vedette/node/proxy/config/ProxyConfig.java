@@ -2,6 +2,7 @@ package io.vedette.node.proxy.config;
 
 import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.wire.SentinelDirectory;
+import io.vedette.node.proxy.client.AtomicCommandsMode;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.transport.CpuList;
 import java.util.List;

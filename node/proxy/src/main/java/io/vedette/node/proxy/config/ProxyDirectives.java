@@ -8,6 +8,7 @@ import io.vedette.control.wire.JoinQuery;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.http.WebDirectives;
+import io.vedette.node.proxy.client.AtomicCommandsMode;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigException;

@@ -2,6 +2,7 @@ package io.vedette.node.proxy.local;
 
 import io.vedette.control.message.ExternalAddress;
 import io.vedette.control.wire.SentinelDirectory;
+import io.vedette.node.proxy.client.AtomicCommandsMode;
 import io.vedette.node.proxy.client.ClientRegistry;
 import io.vedette.node.proxy.client.CommandErrors;
 import io.vedette.node.proxy.client.ProxyClientInfo;
@@ -9,7 +10,6 @@ import io.vedette.node.proxy.client.ProxyCore;
 import io.vedette.node.proxy.client.ProxySession;
 import io.vedette.node.proxy.client.SiblingLoop;
 import io.vedette.node.proxy.client.reply.ClientOutput;
-import io.vedette.node.proxy.config.AtomicCommandsMode;
 import io.vedette.node.proxy.config.DatabaseDirectives;
 import io.vedette.node.proxy.config.ProxyConfig;
 import io.vedette.node.proxy.config.ProxySettings;

@@ -3,7 +3,7 @@ package io.vedette.node.proxy.routing;
 import static io.vedette.node.proxy.local.ProxyHarness.moved;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.proxy.config.AtomicCommandsMode;
+import io.vedette.node.proxy.client.AtomicCommandsMode;
 import io.vedette.node.proxy.local.ProxyHarness;
 import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SentinelGroup;

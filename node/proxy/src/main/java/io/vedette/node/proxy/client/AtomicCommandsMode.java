@@ -1,4 +1,4 @@
-package io.vedette.node.proxy.config;
+package io.vedette.node.proxy.client;
 
 /** The values of {@code proxy-atomic-commands}. */
 public enum AtomicCommandsMode {
