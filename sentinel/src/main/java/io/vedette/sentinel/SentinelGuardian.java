@@ -10,6 +10,7 @@ import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.Behaviors;
 import io.netty.channel.EventLoop;
 import io.vedette.auth.login.LoginDirectives;
+import io.vedette.control.BootstrapAdapter;
 import io.vedette.control.ControlPlane;
 import io.vedette.control.DataDirectory;
 import io.vedette.control.LoopDispatchers;
@@ -124,7 +125,7 @@ final class SentinelGuardian {
               // Runs on the control transport's thread, so health checks need no thread hop.
               DispatcherSelector.fromConfig(LoopDispatchers.name(0)));
       context.watch(sentinel);
-      system.getWhenTerminated().thenRun(wire::close);
+      BootstrapAdapter.onTerminated(system, wire::close);
       wire.receive(
           Role.SENTINEL,
           message -> {

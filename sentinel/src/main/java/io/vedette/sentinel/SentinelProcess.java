@@ -65,7 +65,7 @@ public final class SentinelProcess {
     MemberContext member = MemberContext.current();
     ActorSystem<Void> system = start(SentinelSettings.parse(arguments));
     BootstrapAdapter.shutDownOnExit(system);
-    system.getWhenTerminated().thenRun(() -> member.halt(exitStatus(system)));
+    BootstrapAdapter.onTerminated(system, () -> member.halt(exitStatus(system)));
   }
 
   /** Returns 0 if SHUTDOWN or a signal has stopped the actors, and 1 after a failure. */

@@ -9,7 +9,12 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
@@ -105,6 +110,35 @@ class VedetteClusterTest {
         .content()
         .contains("sentinel-1 of database vedette is ready")
         .doesNotContain("sentinel-2 of database vedette is ready");
+  }
+
+  /** The pool has one thread on two cores, which the application's tasks may keep. */
+  @Test
+  void membersStopAndStartWhileTheCommonPoolIsBusy(VedetteCluster cluster) throws Exception {
+    ForkJoinPool pool = ForkJoinPool.commonPool();
+    CountDownLatch busy = new CountDownLatch(pool.getParallelism());
+    Semaphore finished = new Semaphore(0);
+    try {
+      for (int i = 0; i < pool.getParallelism(); i++) {
+        pool.execute(() -> {
+          busy.countDown();
+          finished.acquireUninterruptibly();
+        });
+      }
+      assertThat(busy.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+          .as("no earlier task blocks the pool")
+          .isTrue();
+      for (VedetteMember member :
+          List.of(cluster.masterOf(KEY), cluster.member("sentinel-1"), cluster.proxy())) {
+        member.restart();
+        cluster.awaitReady();
+      }
+      try (Jedis client = client(cluster)) {
+        assertThat(client.incr(KEY)).isOne();
+      }
+    } finally {
+      finished.release(pool.getParallelism());
+    }
   }
 
   private static Path data(VedetteCluster cluster, VedetteMember member) {

@@ -51,6 +51,7 @@ import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigFile;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.process.BackgroundThreads;
 import io.vedette.runtime.process.MemberContext;
 import io.vedette.runtime.process.Systemd;
 import io.vedette.runtime.process.Watchdog;
@@ -304,7 +305,7 @@ public final class NodeProcess {
       PeerAuthentication peerAuthentication) {
     MemberContext member = MemberContext.current();
     return Behaviors.setup(context -> {
-      context.getSystem().getWhenTerminated().thenRun(controlTransport::close);
+      BootstrapAdapter.onTerminated(context.getSystem(), controlTransport::close);
       HeartbeatResponders outbox =
           new HeartbeatResponders(
               (sentinel, message) -> controlTransport.send(Role.SENTINEL, sentinel, message));
@@ -374,7 +375,7 @@ public final class NodeProcess {
                       TimeUnit.SECONDS.toMillis(
                           host.config().get(ShutdownDirectives.SHUTDOWN_TIMEOUT)),
                       scheduler)
-                  .whenComplete((_, _) -> mayGo.run()));
+                  .whenCompleteAsync((_, _) -> mayGo.run(), BackgroundThreads.EXECUTOR));
       proxy.ifPresent(open ->
           controlTransport.receive(
               Role.PROXY,

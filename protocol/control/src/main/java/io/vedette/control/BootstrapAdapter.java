@@ -7,6 +7,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.vedette.runtime.process.BackgroundThreads;
 import io.vedette.runtime.process.MemberContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +65,14 @@ public final class BootstrapAdapter {
               system.getWhenTerminated().toCompletableFuture().get(HALT_SECONDS, TimeUnit.SECONDS);
             });
     return system;
+  }
+
+  /**
+   * Runs an action after the actor system has terminated. Akka's futures would run it in the JVM's
+   * common pool, which an embedding application may keep busy.
+   */
+  public static void onTerminated(ActorSystem<?> system, Runnable action) {
+    system.getWhenTerminated().thenRunAsync(action, BackgroundThreads.EXECUTOR);
   }
 
   /** Lets the member's exit run Akka's shutdown. In a process, Akka's own hook does that. */

@@ -213,7 +213,7 @@ public final class ProxyGuardian {
   private static Behavior<Void> guardian(
       ProxyConfig config, ProxyPort port, ControlTransport wire) {
     return Behaviors.setup(context -> {
-      context.getSystem().getWhenTerminated().thenRun(wire::close);
+      BootstrapAdapter.onTerminated(context.getSystem(), wire::close);
       wire.receive(
           Role.PROXY,
           ProxyActor.receiver(

@@ -29,7 +29,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -170,16 +169,8 @@ final class ControlPort {
 
   /** Closes the port. Off the event loop, it also waits until the address can be bound again. */
   void close() {
-    if (port == null || !port.isOpen()) {
-      return;
-    }
-    port.close().syncUninterruptibly();
-    if (!loop.inEventLoop()) {
-      // NIO releases the socket in its next select, which precedes a task that the loop schedules.
-      loop.submit(() -> loop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS))
-          .syncUninterruptibly()
-          .getNow()
-          .awaitUninterruptibly();
+    if (port != null) {
+      port.close();
     }
   }
 

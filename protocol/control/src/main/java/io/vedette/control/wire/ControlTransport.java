@@ -445,6 +445,10 @@ public final class ControlTransport implements AutoCloseable {
   public void close() {
     port.close();
     loops.shutdownGracefully(SHUTDOWN_QUIET_PERIOD_MS, SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    if (!loop.inEventLoop()) {
+      // Waiting for a task could take forever, because a loop that is stopping may drop it.
+      loop.terminationFuture().awaitUninterruptibly();
+    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.vedette.control.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.netty.channel.EventLoop;
 import io.vedette.control.message.ControlMessage;
 import io.vedette.control.message.DownVote;
 import io.vedette.control.message.Fence;
@@ -12,6 +13,7 @@ import io.vedette.control.state.LwwStore;
 import io.vedette.control.wire.ControlDirectives.Openness;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.runtime.process.BackgroundThreads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,12 +24,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +88,20 @@ class ControlTransportTest {
         second.users().publish("anna", "deleted");
         awaitUsers(first, Map.of("anna", "deleted"));
       }
+    }
+  }
+
+  /** An embedded member's halt stops the thread while its actor system closes the transport. */
+  @Test
+  void closeReturnsAndFreesThePortIfTheThreadIsStopping() throws Exception {
+    Random random = new Random(1);
+    for (int i = 0; i < 300; i++) {
+      ControlTransport transport = startSentinel();
+      CompletableFuture<Void> closed =
+          CompletableFuture.runAsync(transport::close, BackgroundThreads.EXECUTOR);
+      LockSupport.parkNanos(random.nextInt(200_000));
+      ((EventLoop) transport.thread()).shutdownGracefully(0, 0, TimeUnit.SECONDS);
+      assertThat(closed).succeedsWithin(1, TimeUnit.MINUTES);
     }
   }
 
