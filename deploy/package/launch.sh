@@ -56,20 +56,25 @@ archive_classes() (
     VEDETTE_BUILD=never VEDETTE_AOT=never "$launcher" "$role" && rm "$role.classes"
 )
 
+# Sets bytes to the size at the end of a JVM option, such as -Xmx512m.
+parse_size() {
+  local bits=0
+  case $1 in *[kK]) bits=10 ;; *[mM]) bits=20 ;; *[gG]) bits=30 ;; *[tT]) bits=40 ;; esac
+  bytes=$((10#0${1//[!0-9]/} << bits))
+}
+
 # Sets memory_limit to the bytes that this process may use, or to 0 if there is no limit. Fails if the user sizes the heap.
 # The arguments replace /proc and /sys/fs/cgroup in tests.
 # shellcheck disable=SC2120
 find_memory_limit() {
-  local proc=${1:-/proc} mount=${2:-/sys/fs/cgroup} word controllers path group file=memory.max bytes='' total_kb=0 bits=0
+  local proc=${1:-/proc} mount=${2:-/sys/fs/cgroup} word controllers path group file=memory.max bytes='' total_kb=0
   memory_limit=0
   for word in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${VEDETTE_JVM_OPTS:-}; do
     case $word in
-      -Dvedette.max-ram=* | -XX:MaxRAM=*) memory_limit=${word#*=} ;;
+      -Dvedette.max-ram=* | -XX:MaxRAM=*) parse_size "$word" && memory_limit=$bytes ;;
       -Xmx* | -XX:MaxHeapSize=* | -XX:MaxRAMPercentage=*) memory_limit=0 && return 1 ;;
     esac
   done
-  case $memory_limit in *[kK]) bits=10 ;; *[mM]) bits=20 ;; *[gG]) bits=30 ;; *[tT]) bits=40 ;; esac
-  memory_limit=$((10#0${memory_limit//[!0-9]/} << bits))
   [ "$memory_limit" = 0 ] && [ "${VEDETTE_CGROUP:-}" != shared ] && [ -r "$proc/self/cgroup" ] || return 0
   while IFS=: read -r _ controllers path; do
     case ,$controllers, in
@@ -84,33 +89,18 @@ find_memory_limit() {
   if [[ $bytes =~ ^[0-9]+$ ]] && [ $((bytes >> 10)) -lt "$total_kb" ]; then memory_limit=$bytes; fi
 }
 
-# Tests whether the arguments of a server or node, its configuration, or a file which that includes set maxmemory.
-sets_maxmemory() {
-  local text='' file
-  [ "${1:-}" != --config ] || shift
-  if [ "${1:-}" = - ] || [ "${*: -1}" = - ]; then
-    # Standard input can be read only once, so the process gets a copy.
-    text=$(cat)
-    exec <<<"$text"
-  fi
-  [ ! -f "${1:-}" ] || text+=$'\n'$(<"$1")
-  for file in $(sed -n 's/^[[:space:]]*include[[:space:]]//p' <<<"$text" | tr -d "\"'"); do
-    [ ! -f "$file" ] || text+=$'\n'$(<"$file")
-  done
-  grep -qiE "(^[[:space:]]*|^arguments:.* --)maxmemory[[:space:]]+[\"']?[1-9]" <<<"$text"$'\n'"arguments: $*"
-}
-
-# Removes the heap sizes that an image or a host sets for every JVM, because they would silently cap maxmemory.
-drop_inherited_heap_size() {
-  local name word
+# Replaces the heap sizes that an image or a host sets for every JVM, because they would silently cap maxmemory. As
+# properties, they set the budget only while the process has no maxmemory.
+convert_inherited_heap_size() {
+  local name word bytes
   for name in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS VEDETTE_JVM_OPTS _JAVA_OPTIONS; do
     for word in ${!name:-}; do
       case $name:$word in
-        J*:-Xmx* | J*:-XX:MaxHeapSize=* | *:-XX:MaxRAMPercentage=*)
-          sets_maxmemory "$@" || return 0
-          printf -v "$name" %s "${!name/"$word"/}"
-          ;;
+        J*:-Xmx* | J*:-XX:MaxHeapSize=*) parse_size "$word" && jvm+=("-Dvedette.memory.inherited=$bytes") ;;
+        *:-XX:MaxRAMPercentage=*) jvm+=("-Dvedette.memory.inherited-percent=${word#*=}") ;;
+        *) continue ;;
       esac
+      printf -v "$name" %s "${!name/"$word"/}"
     done
   done
 }
@@ -125,25 +115,23 @@ has_indirect_heap_size() {
   [[ $words =~ -Xmx|-XX:MaxHeapSize=|-XX:MaxRAMPercentage= ]]
 }
 
-# Sets the maximum heap size of a server or node. It is only a ceiling: the process keeps to a budget below it (MemoryPlan).
+# Sets the maximum heap size of a server or node. The process keeps to a budget below it (HeapBudget).
 size_heap() {
   local memory_limit heap min_heap=$((64 << 20))
-  drop_inherited_heap_size "$@"
+  convert_inherited_heap_size
   find_memory_limit || return 0
   if [ "$memory_limit" = 0 ]; then
     ! has_indirect_heap_size || return 0
     jvm+=(-XX:MaxRAMPercentage=100 -Dvedette.memory.host=true)
-    # Under such a ceiling, ZGC puts arrays of 256 kB to 4 MB on pages of 32 MB, and a few of those overrun a small budget.
-    # This flag makes it cut pages of 4 MB from free memory instead.
-    jvm+=(-XX:+ZStressFastMediumPageAllocation)
-    # To compact such a page, ZGC would add another one to the heap. This flag makes it do what it does at the ceiling.
-    ! sets_maxmemory "$@" || jvm+=(-XX:+ZStressRelocateInPlace)
+    # In so large a heap, ZGC puts arrays of 256 kB to 4 MB on pages of 32 MB, and adds further ones to compact them. A few
+    # of those overrun a small budget. These flags make it cut pages of 4 MB from free memory, and compact in place.
+    jvm+=(-XX:+ZStressFastMediumPageAllocation -XX:+ZStressRelocateInPlace)
   else
     # The collector's tables take up to a sixteenth. Code, class metadata, stacks and socket buffers take 112 MiB.
     heap=$((memory_limit - memory_limit / 16 - (112 << 20)))
     jvm+=("-Xmx$((heap > min_heap ? heap : min_heap))" "-Dvedette.memory.limit=$memory_limit")
   fi
-  # The JVM's warning about vm.max_map_count assumes that the heap reaches the ceiling. MappingLimit checks the budget.
+  # The JVM's warning about vm.max_map_count assumes that the heap reaches its maximum. MappingLimit checks the budget.
   jvm+=(-Xlog:gc=error)
 }
 
@@ -243,7 +231,7 @@ run() {
   case $role in server | node | proxy) jvm+=("@$lib/jvm/data-plane.args") ;; esac
   jvm+=("@$lib/jvm/$role.args")
   case $role in
-    server | node) size_heap "${@:2}" ;;
+    server | node) size_heap ;;
     proxy) size_proxy ;;
     deploy) tune_tool "${1:-}" ;;
   esac

@@ -1,8 +1,7 @@
 package io.vedette.node;
 
 import io.vedette.node.machine.CompilerPriority;
-import io.vedette.node.machine.ProcessMemoryLimit;
-import io.vedette.node.machine.SoftHeapLimit;
+import io.vedette.node.machine.ProcessMemory;
 import io.vedette.node.process.NodeProcess;
 import io.vedette.node.process.ProxyProcess;
 import io.vedette.node.process.ServerProcess;
@@ -10,7 +9,6 @@ import io.vedette.node.process.StartedProcess;
 import io.vedette.node.warmup.WarmUp;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.Usage;
-import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.runtime.process.NegativeDnsCache;
 import io.vedette.runtime.process.ParentProcess;
 import io.vedette.runtime.process.ProcessSignals;
@@ -48,8 +46,7 @@ public final class NodeMain {
             case "node" -> NodeProcess.start(rest);
             case "proxy" -> {
               StartedProcess proxy = ProxyProcess.start(rest);
-              MemoryLedger.ofProcess()
-                  .setLimit(ProcessMemoryLimit.ofThisProcess(SoftHeapLimit.begin())::checkGrowth);
+              ProcessMemory.start();
               yield proxy;
             }
             default -> throw new ConfigException("usage: server|node|proxy ...");

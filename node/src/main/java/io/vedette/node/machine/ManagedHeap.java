@@ -1,28 +1,51 @@
 package io.vedette.node.machine;
 
-import io.vedette.runtime.memory.HeapCapacity;
-
-/** The heap of a process, as its shard copies steer it. Thread-safe. */
+/** Measures and collects the heap for a {@link ProcessMemory}. Thread-safe. */
 public interface ManagedHeap {
-  /** A heap that the application of an embedded server manages. */
-  ManagedHeap NONE =
-      new ManagedHeap() {
-        @Override
-        public void dataChanged(long moreBytes) {}
+  /**
+   * A measurement of the process.
+   *
+   * @param objectBytes the part of the heap that holds objects, including garbage
+   * @param offHeapBytes the pages of large values and arriving commands
+   * @param inputBytes the commands that are arriving
+   * @param otherBytes the resident memory beside the heap and those pages
+   * @param cpuShare the recent CPU use in cores, without the collector and the compilers
+   * @param isCollectable whether the collector can free garbage while the program allocates nothing
+   */
+  record Usage(
+      long heapBytes,
+      long objectBytes,
+      long offHeapBytes,
+      long inputBytes,
+      long otherBytes,
+      long allocationBytesPerSecond,
+      double cpuShare,
+      boolean isCollectable) {
+    long processBytes() {
+      return heapBytes + offHeapBytes + otherBytes;
+    }
+  }
 
-        @Override
-        public void setBudget(HeapCapacity budget) {}
+  /**
+   * The result of a garbage collection.
+   *
+   * @param oldBytes the old generation afterwards
+   * @param valueBytes the off-heap values
+   */
+  record Collection(
+      boolean isFull, long oldBytes, long youngBytes, long valueBytes, long durationMs) {
+    /** After a full collection, the young generation holds only what was allocated meanwhile. */
+    long liveBytes() {
+      return oldBytes + (isFull ? 0 : youngBytes) + valueBytes;
+    }
+  }
 
-        @Override
-        public void awaitRoom() {}
-      };
+  /**
+   * @param isExact whether to ask the operating system for the other memory, which is slow.
+   *     Otherwise, that number may be a second old
+   */
+  Usage measure(boolean isExact);
 
-  /** Records a positive or negative change of the data size. */
-  void dataChanged(long moreBytes);
-
-  /** Sets the size that the heap should stay within. */
-  void setBudget(HeapCapacity budget);
-
-  /** Stalls the caller briefly if garbage has grown the heap beyond its budget. */
-  void awaitRoom();
+  /** Starts a full collection unless one is running, and returns. */
+  void requestCollection();
 }

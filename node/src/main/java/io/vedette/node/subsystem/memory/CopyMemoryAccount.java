@@ -4,7 +4,7 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.client.ClientStateMemory;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.log.ReplicationLog;
-import io.vedette.node.subsystem.memory.MemoryPlan.CopyData;
+import io.vedette.node.subsystem.memory.HeapBudget.CopyData;
 import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.KeyspaceOverhead;
@@ -88,8 +88,15 @@ final class CopyMemoryAccount {
   void update() {
     report(
         MemoryKind.CLIENT_STATE, clientState.bytes() + KeyspaceOverhead.clientStateBytes(keyspace));
-    report(MemoryKind.DATA, dataBytes() - reported(MemoryKind.CLIENT_STATE));
     ReplicationLog log = stream.log();
+    long storedBytes = dataBytes() - reported(MemoryKind.CLIENT_STATE);
+    // The part of the writes that has not made the data grow has replaced other data.
+    long writtenBytes = Math.max(uncountedCommandBytes, log.offset() - reportedOffset);
+    long freedBytes = writtenBytes + reported(MemoryKind.DATA) - storedBytes;
+    if (freedBytes > 0) {
+      share.process().onFreed(freedBytes);
+    }
+    report(MemoryKind.DATA, storedBytes);
     if (reported(MemoryKind.LAG) > 0) {
       log.dropConsumed();
     }
@@ -102,7 +109,7 @@ final class CopyMemoryAccount {
     boolean mustHold = isLoading || stream.isReplica();
     if (isLoading != loading.getAsBoolean()) {
       isLoading = !isLoading;
-      share.process().estimate().onLoading(isLoading);
+      share.process().onLoading(isLoading);
     }
     share.setData(data, reported(MemoryKind.DATA), mustHold);
     reportedOffset = stream.log().offset();

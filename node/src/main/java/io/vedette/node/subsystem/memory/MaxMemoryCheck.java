@@ -10,8 +10,8 @@ final class MaxMemoryCheck {
   private static final long MIB = 1 << 20;
 
   private final String processName;
-  private final HeapCapacity ceiling;
-  private final String ceilingOrigin;
+  private final HeapCapacity maxHeap;
+  private final String maxHeapOrigin;
   private final LongSupplier obtainableBytes;
 
   /** A return to an earlier value is always accepted, however full the host is now. */
@@ -19,18 +19,18 @@ final class MaxMemoryCheck {
 
   /**
    * @param processName such as "node n1"
-   * @param ceilingOrigin what determines the maximum heap size, such as "-Xmx"
+   * @param maxHeapOrigin what determines the maximum heap size, such as "-Xmx"
    * @param obtainableBytes the memory that the process has for data, plus the host's available
    *     memory
    */
   MaxMemoryCheck(
       String processName,
-      HeapCapacity ceiling,
-      String ceilingOrigin,
+      HeapCapacity maxHeap,
+      String maxHeapOrigin,
       LongSupplier obtainableBytes) {
     this.processName = processName;
-    this.ceiling = ceiling;
-    this.ceilingOrigin = ceilingOrigin;
+    this.maxHeap = maxHeap;
+    this.maxHeapOrigin = maxHeapOrigin;
     this.obtainableBytes = obtainableBytes;
   }
 
@@ -51,12 +51,12 @@ final class MaxMemoryCheck {
   Optional<String> findShortage(long bytes) {
     return bytes <= acceptedBytes
         ? Optional.empty()
-        : findCeilingShortage(bytes).or(() -> findHostShortage(bytes));
+        : findMaxHeapShortage(bytes).or(() -> findHostShortage(bytes));
   }
 
   /** Describes why the maximum heap size is too small for this value, if it is. */
-  Optional<String> findCeilingShortage(long bytes) {
-    return findShortage(bytes, ceiling, "increase " + ceilingOrigin + " and restart it");
+  Optional<String> findMaxHeapShortage(long bytes) {
+    return findShortage(bytes, maxHeap, "increase " + maxHeapOrigin + " and restart it");
   }
 
   private Optional<String> findHostShortage(long bytes) {

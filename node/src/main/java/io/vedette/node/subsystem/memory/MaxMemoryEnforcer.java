@@ -175,9 +175,8 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   @Override
   public void ensureHeapFor(int commandBytes) {
     if (account.addCommand(commandBytes)) {
+      share.process().awaitRoom();
       updateShare();
-      share.process().limit().checkHeap();
-      share.process().heap().awaitRoom();
     }
     if (!share.ledger().hasHeapFor((long) MemoryBudgets.COPIES_PER_COMMAND * commandBytes)) {
       full = true;
@@ -229,12 +228,12 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     return share.isExhausted() && share.hasLargeClientState();
   }
 
-  /** Counts the memory again if the last message has written much, and waits for the collector. */
+  /** Counts the memory again if the last message has written much. */
   void afterMessage() {
     if (account.isOutdated()) {
+      share.process().awaitRoom();
       updateShare();
     }
-    share.process().heap().awaitRoom();
   }
 
   /** Returns the memory that the data, logs and snapshots of the whole process leave free. */
@@ -259,7 +258,6 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     }
     updateShare();
     peakBytes = Math.max(peakBytes, usedBytes());
-    share.tick();
     evictIfNeeded();
   }
 
@@ -291,7 +289,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
       logRefusal("writes that wait for a replica or the disk fill the heap");
     } else if (refusesWrites && !stream.isReplica()) {
       logRefusal(
-          share.process().limit().isNear()
+          share.process().verdict().isNearLimit()
               ? "the process is near its memory limit"
               : "the heap is full");
     }
@@ -439,7 +437,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
   void reportAccounting(StatsSink out) {
     out.count("mem_client_state", account.reported(MemoryKind.CLIENT_STATE))
         .count("mem_snapshot", account.reported(MemoryKind.SNAPSHOT))
-        .count("mem_uncounted", share.process().estimate().uncountedBytes())
+        .count("mem_uncounted", share.process().uncountedBytes())
         .count("mem_capacity", share.maxLiveBytes())
         .metricOnly("memory_limit", share.effectiveLimitBytes(settings.maxBytes))
         .count("mem_not_counted_for_evict", reservedClientBytes)

@@ -4,15 +4,15 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.propagation.WriteStream.HoldReason;
 import io.vedette.node.engine.runtime.SubsystemMessage;
-import io.vedette.node.machine.HeapBudget;
+import io.vedette.node.machine.HeapGovernor;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryKind;
 
 /**
  * Holds a copy's writes while the process lacks memory that will soon be free: the old values that
- * a snapshot has yet to write, writes that a replica or the disk has yet to take, or a heap that is
- * shrinking. Evicting keys or refusing writes would not free that memory any sooner. Confined to
- * the shard's thread.
+ * a snapshot has yet to write, writes that a replica or the disk has yet to take, or garbage that
+ * the collector has yet to free. Evicting keys or refusing writes would not free that memory any
+ * sooner. Confined to the shard's thread.
  */
 final class MemoryBackpressure {
   /** A smaller snapshot or lag holds no writes, because its end would free too little. */
@@ -37,7 +37,7 @@ final class MemoryBackpressure {
   private Runnable abortTransfer = () -> {};
   private long snapshotHoldSinceMs = NEVER;
   private long lagSinceMs = NEVER;
-  private long nearLimitSinceMs = NEVER;
+  private long overBudgetSinceMs = NEVER;
   private long holdSinceMs = NEVER;
   private long heldMs;
   private boolean isRecheckScheduled;
@@ -81,13 +81,8 @@ final class MemoryBackpressure {
     snapshotHoldSinceMs =
         shortSinceMs(snapshotBytes, share.beyondReserve(inputBytes), snapshotHoldSinceMs, nowMs);
     lagSinceMs = shortSinceMs(lagBytes, marginBytes, lagSinceMs, nowMs);
-    nearLimitSinceMs =
-        stream.isReplica() || !share.process().limit().isNear()
-            ? NEVER
-            : nearLimitSinceMs == NEVER ? nowMs : nearLimitSinceMs;
     boolean mustHold =
-        share.process().budget().check(nowMs)
-            || nearLimitSinceMs != NEVER && nowMs - nearLimitSinceMs < HeapBudget.MAX_HOLD_MS
+        checkProcess(nowMs)
             || snapshotHoldSinceMs != NEVER
             || lagSinceMs != NEVER && nowMs - lagSinceMs < MAX_REPLICA_HOLD_MS;
     boolean wasHolding = isHolding();
@@ -98,6 +93,22 @@ final class MemoryBackpressure {
       isRecheckScheduled = true;
       copy.ports().schedule(wasHolding ? RECHECK_MS : 0, Recheck.INSTANCE);
     }
+  }
+
+  /** Measures the process, and returns whether its heap needs this copy's writes to wait. */
+  private boolean checkProcess(long nowMs) {
+    HeapGovernor.Verdict verdict = share.process().update();
+    // The budget is soft. A turn lasts until the next update, which is due after a megabyte.
+    boolean isTurn =
+        overBudgetSinceMs != NEVER && nowMs - overBudgetSinceMs >= HeapGovernor.MAX_BUDGET_WAIT_MS;
+    overBudgetSinceMs =
+        !verdict.isOverBudget() || isTurn
+            ? NEVER
+            : overBudgetSinceMs == NEVER ? nowMs : overBudgetSinceMs;
+    // A replica cannot refuse its stream, so waiting at the limit would only delay its master.
+    return verdict.isNearLimit() && !stream.isReplica()
+        ? verdict.writes() == HeapGovernor.Writes.WAIT
+        : overBudgetSinceMs != NEVER;
   }
 
   /**

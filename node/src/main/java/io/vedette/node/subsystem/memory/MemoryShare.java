@@ -3,9 +3,8 @@ package io.vedette.node.subsystem.memory;
 import io.vedette.node.engine.SnapshotMemory.Room;
 import io.vedette.node.log.BacklogBudget;
 import io.vedette.node.log.ReplicationLog;
-import io.vedette.node.machine.HeapBudget;
 import io.vedette.node.machine.ProcessMemory;
-import io.vedette.node.subsystem.memory.MemoryPlan.CopyData;
+import io.vedette.node.subsystem.memory.HeapBudget.CopyData;
 import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryKind;
@@ -22,7 +21,7 @@ public final class MemoryShare {
   /** The memory that an evicting copy leaves free for writes that its replicas have not read. */
   static final long REPLICA_LAG_BYTES = 16L << 20;
 
-  private final MemoryPlan plan;
+  private final HeapBudget heapBudget;
   private final ProcessMemory process;
   private final AtomicInteger copies = new AtomicInteger();
   private final MemoryLedger ledger;
@@ -39,12 +38,12 @@ public final class MemoryShare {
   }
 
   MemoryShare(MemoryLedger ledger, ProcessMemory process) {
-    this(ledger, process, MemoryPlan.fixed(ledger.budgets().heap()));
+    this(ledger, process, HeapBudget.fixed(ledger.budgets().heap()));
   }
 
-  MemoryShare(MemoryLedger ledger, ProcessMemory process, MemoryPlan plan) {
+  MemoryShare(MemoryLedger ledger, ProcessMemory process, HeapBudget heapBudget) {
     this.ledger = ledger;
-    this.plan = plan;
+    this.heapBudget = heapBudget;
     this.process = process;
     this.backlogs =
         new BacklogBudget(
@@ -52,34 +51,34 @@ public final class MemoryShare {
             this::liveBytes,
             new AtomicLong()::addAndGet,
             this::areLogsTooLarge);
-    applyPlan();
+    applyBudget();
   }
 
   /** Follows a change of {@code maxmemory}; 0 stands for no limit. */
   synchronized void setMaxMemory(long bytes) {
-    plan.setMaxMemory(bytes);
-    applyPlan();
+    heapBudget.setMaxMemory(bytes);
+    applyBudget();
   }
 
   /** Records the size of a copy's data, and whether the copy had to accept its growth. */
   synchronized void setData(CopyData copy, long bytes, boolean mustHold) {
-    plan.setData(copy, bytes, mustHold);
+    heapBudget.setData(copy, bytes, mustHold);
     updateBudget();
   }
 
   /** Makes room for a snapshot that will replace a copy's data; 0 stands for none. */
   synchronized void setIncoming(CopyData copy, long bytes) {
-    plan.setIncoming(copy, bytes);
+    heapBudget.setIncoming(copy, bytes);
     updateBudget();
   }
 
   private void updateBudget() {
-    if (!plannedBudget().equals(budget)) {
-      applyPlan();
+    if (!currentBudget().equals(budget)) {
+      applyBudget();
     }
   }
 
-  private HeapCapacity plannedBudget() {
+  private HeapCapacity currentBudget() {
     long transientBytes =
         ledger.bytes(MemoryKind.RESYNC)
             + ledger.bytes(MemoryKind.SNAPSHOT)
@@ -88,20 +87,18 @@ public final class MemoryShare {
         MaxMemoryEnforcer.withOverhead(transientBytes)
             + ledger.bytes(MemoryKind.BACKLOG)
             + ledger.bytes(MemoryKind.INTERNAL)
-            + process.estimate().excessBytes();
-    return plan.budget(copyCount(), process.estimate().loadingBytes(), overheadBytes);
+            + process.excessBytes();
+    return heapBudget.current(copyCount(), process.loadingBytes(), overheadBytes);
   }
 
-  private void applyPlan() {
-    budget = plannedBudget();
-    capacityBytes = plan.configured().dataBytes();
-    HeapCapacity forCommands = plan.atStart().max(budget);
+  private void applyBudget() {
+    budget = currentBudget();
+    capacityBytes = heapBudget.configured().dataBytes();
+    HeapCapacity forCommands = heapBudget.atStart().max(budget);
     if (!forCommands.equals(ledger.budgets().heap())) {
       ledger.setBudgets(MemoryBudgets.of(forCommands, MemoryBudgets.LIMIT_BYTES));
     }
-    process.heap().setBudget(budget);
-    boolean isLimited = plan.hasMaxMemory() || MemoryBudgets.LIMIT_BYTES > 0;
-    process.budget().resize(isLimited ? budget.heapBytes() : HeapBudget.UNLIMITED_BYTES);
+    process.setBudget(budget);
   }
 
   HeapCapacity budget() {
@@ -123,10 +120,7 @@ public final class MemoryShare {
   /** Records a positive or negative change in the memory of a copy. */
   void add(MemoryKind kind, long bytes) {
     ledger.add(kind, bytes);
-    process.estimate().onCounted(bytes);
-    if (kind == MemoryKind.DATA || kind == MemoryKind.CLIENT_STATE || kind == MemoryKind.RESYNC) {
-      process.heap().dataChanged(bytes);
-    }
+    process.onCounted(bytes);
   }
 
   /** Whether optional backlog takes memory that data needs, or would soon cause eviction. */
@@ -155,7 +149,7 @@ public final class MemoryShare {
         0,
         budget.liveBytes()
             - ledger.bytes(MemoryKind.INTERNAL)
-            - beyondReserve(process.estimate().excessBytes()));
+            - beyondReserve(process.excessBytes()));
   }
 
   /**
@@ -168,7 +162,7 @@ public final class MemoryShare {
 
   /** Returns whether the process has no memory for further writes, regardless of the shares. */
   boolean isExhausted() {
-    return liveBytes() > maxLiveBytes() || process.limit().isNear();
+    return liveBytes() > maxLiveBytes() || process.verdict().isNearLimit();
   }
 
   /**
@@ -176,18 +170,7 @@ public final class MemoryShare {
    * memory.
    */
   boolean isExhaustedByCount() {
-    return liveBytes() > budget.liveBytes() || process.limit().isNear();
-  }
-
-  /**
-   * Measures the memory again while the process refuses writes, so that they resume once memory is
-   * free.
-   */
-  void tick() {
-    process.limit().tick();
-    if (process.estimate().excessBytes() > 0 && isExhausted()) {
-      process.estimate().requestMeasurement();
-    }
+    return liveBytes() > budget.liveBytes() || process.verdict().isNearLimit();
   }
 
   /**
@@ -206,7 +189,7 @@ public final class MemoryShare {
         ownBytes,
         maxLiveBytes / 9,
         ledger.bytes(MemoryKind.RESYNC) - bytes,
-        process.limit().isNear());
+        process.verdict().isNearLimit());
   }
 
   /** Returns the memory that data, logs and snapshots leave free. */
@@ -219,12 +202,13 @@ public final class MemoryShare {
    * Snapshots, lagging replicas and commands may still use it.
    */
   private long spareBytes() {
-    return Math.max(0, plan.atStart().liveBytes() - budget.liveBytes());
+    return Math.max(0, heapBudget.atStart().liveBytes() - budget.liveBytes());
   }
 
   /** Reserves free memory for short-lived buffers. It does not count as data. */
   boolean tryReserve(long bytes) {
-    if (ledger.add(MemoryKind.TRANSACTIONS, bytes) <= freeBytes() && !process.limit().isNear()) {
+    if (ledger.add(MemoryKind.TRANSACTIONS, bytes) <= freeBytes()
+        && !process.verdict().isNearLimit()) {
       return true;
     }
     release(bytes);
@@ -237,7 +221,7 @@ public final class MemoryShare {
 
   public synchronized void joined() {
     copies.incrementAndGet();
-    plan.holdAll();
+    heapBudget.holdAll();
   }
 
   public void left() {

@@ -74,14 +74,16 @@ public final class MemorySubsystem implements Subsystem {
 
   /** Starts managing the memory of this process, and returns the share of its copies. */
   public static MemoryShare ofThisProcess(ConfigSet config) {
-    HeapCapacity ceiling = new HeapCapacity(Runtime.getRuntime().maxMemory());
+    HeapCapacity maxHeap = new HeapCapacity(Runtime.getRuntime().maxMemory());
     boolean isHostSized = Boolean.getBoolean(HeapCapacity.HOST_PROPERTY);
     boolean isLimited = MemoryBudgets.LIMIT_BYTES > 0;
-    MemoryPlan plan =
+    HeapBudget budget =
         isHostSized || isLimited
-            ? MemoryPlan.following(config.get(MAXMEMORY), HeapCapacity.OF_THIS_PROCESS, ceiling)
-            : MemoryPlan.fixed(ceiling);
-    MemoryShare share = new MemoryShare(MemoryLedger.ofProcess(), ProcessMemory.start(), plan);
+            ? HeapBudget.following(config.get(MAXMEMORY), HeapCapacity.OF_THIS_PROCESS, maxHeap)
+            : HeapBudget.fixed(maxHeap);
+    MemoryShare share = new MemoryShare(MemoryLedger.ofProcess(), ProcessMemory.start(), budget);
+    MemoryLedger.ofProcess()
+        .setHeapRoom(() -> maxHeap.heapBytes() - Runtime.getRuntime().totalMemory());
     followMaxMemory(
         config, share, isHostSized ? "its host's memory" : isLimited ? "its memory limit" : "-Xmx");
     if (isHostSized || isLimited) {
@@ -91,18 +93,18 @@ public final class MemorySubsystem implements Subsystem {
     return share;
   }
 
-  private static void followMaxMemory(ConfigSet config, MemoryShare share, String ceilingOrigin) {
+  private static void followMaxMemory(ConfigSet config, MemoryShare share, String maxHeapOrigin) {
     String name = config.matching(List.of("name")).getOrDefault("name", "");
     MaxMemoryCheck check =
         new MaxMemoryCheck(
             name.isEmpty() ? "this server" : ProcessTitle.of("node", name),
             new HeapCapacity(Runtime.getRuntime().maxMemory()),
-            ceilingOrigin,
+            maxHeapOrigin,
             () ->
                 Math.max(Runtime.getRuntime().totalMemory(), share.ledger().storedBytes())
                     + JvmProcessInfo.availableMemoryBytes());
     check.accept(Math.max(config.get(MAXMEMORY), share.budget().dataBytes()));
-    check.findCeilingShortage(config.get(MAXMEMORY)).ifPresent(MemorySubsystem::logShortage);
+    check.findMaxHeapShortage(config.get(MAXMEMORY)).ifPresent(MemorySubsystem::logShortage);
     share.setMaxMemory(config.get(MAXMEMORY));
     config.onRequest(MAXMEMORY, check::require);
     config.onChange(

@@ -2,10 +2,11 @@ package io.vedette.node.subsystem.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.node.machine.LiveMemoryEstimate;
+import io.vedette.node.machine.FakeHeap;
 import io.vedette.node.machine.ProcessMemory;
 import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryKind;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class MemoryShareTest {
@@ -74,10 +75,10 @@ class MemoryShareTest {
 
   @Test
   void uncountedMemoryWithinTheReserveCostsNoCapacity() {
-    MemoryShare reserved =
-        new MemoryShare(new HeapCapacity(364 * MIB, 48 * MIB), ProcessMemory.unmeasured());
-    reserved.process().estimate().onFullCollection(80 * MIB, 1, 0);
-    reserved.process().estimate().onFullCollection(80 * MIB, 1, LiveMemoryEstimate.CONFIRMATION_MS);
+    AtomicLong nowMs = new AtomicLong();
+    ProcessMemory process = new ProcessMemory(0, new FakeHeap(), nowMs::get);
+    MemoryShare reserved = new MemoryShare(new HeapCapacity(364 * MIB, 48 * MIB), process);
+    FakeHeap.confirmLiveBytes(process, 80 * MIB, () -> nowMs.addAndGet(30_000));
     assertThat(reserved.maxLiveBytes()).isEqualTo(share.maxLiveBytes() - 8 * MIB);
   }
 }

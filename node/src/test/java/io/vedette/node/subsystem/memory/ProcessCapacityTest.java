@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
 import io.vedette.node.log.LogReader;
-import io.vedette.node.machine.HeapBudget;
-import io.vedette.node.machine.LiveMemoryEstimate;
-import io.vedette.node.machine.ManagedHeap;
+import io.vedette.node.machine.FakeHeap;
+import io.vedette.node.machine.HeapGovernor;
 import io.vedette.node.machine.ProcessMemory;
-import io.vedette.node.machine.ProcessMemoryLimit;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryGrant;
@@ -26,13 +24,9 @@ class ProcessCapacityTest {
   private static final long PROGRAM_BYTES = 24 * MIB;
   private static final String VALUE = "v".repeat(10_000);
 
-  private long footprintBytes;
-  private final ProcessMemoryLimit limit =
-      new ProcessMemoryLimit(
-          256 * MIB, () -> new ProcessMemoryLimit.Footprint(footprintBytes, 0, 0), () -> {});
-  private final ProcessMemory process =
-      new ProcessMemory(new LiveMemoryEstimate(), HeapBudget.none(), limit, ManagedHeap.NONE);
-  private final LiveMemoryEstimate estimate = process.estimate();
+  private final FakeHeap heap = new FakeHeap();
+  private long nowMs;
+  private final ProcessMemory process = new ProcessMemory(256 * MIB, heap, () -> nowMs);
   private final MemoryShare share = new MemoryShare(new HeapCapacity(64 * MIB), process);
   private final ShardRig rig = new ShardRig(share);
   private final ShardRig.Connection client = rig.connect();
@@ -53,13 +47,13 @@ class ProcessCapacityTest {
 
   private void measure(long uncountedBytes) {
     long countedBytes = rig.keyspace.memoryBytes() + rig.log.memoryBytes();
-    estimate.onFullCollection(PROGRAM_BYTES + countedBytes + uncountedBytes, 1, 0);
-    estimate.onFullCollection(
-        PROGRAM_BYTES + countedBytes + uncountedBytes, 1, LiveMemoryEstimate.CONFIRMATION_MS);
+    FakeHeap.confirmLiveBytes(
+        process, PROGRAM_BYTES + countedBytes + uncountedBytes, () -> nowMs += 30_000);
     rig.tick();
   }
 
   private void passMs(long durationMs) {
+    nowMs += durationMs;
     rig.nowMs += durationMs;
     rig.fireTimers();
   }
@@ -86,21 +80,45 @@ class ProcessCapacityTest {
 
   @Test
   void writesWaitNearTheMemoryLimitBeforeTheyAreRefused() {
-    footprintBytes = 250 * MIB;
-    limit.onOffHeapGrown();
+    heap.willMeasure(250, 0, 0);
     rig.tick();
     assertThat(rig.memory.holdsWrites()).isTrue();
     assertThat(rig.memory.isFull()).isFalse();
-    passMs(HeapBudget.MAX_HOLD_MS);
+    passMs(HeapGovernor.MAX_LIMIT_WAIT_MS);
     assertThat(client.send("SET k v")).startsWith("-OOM");
   }
 
   @Test
+  void garbageBeyondTheBudgetHoldsWritesUntilItIsCollected() {
+    rig.tick();
+    heap.willMeasure(100, 100, 0);
+    rig.tick();
+    assertThat(rig.memory.holdsWrites()).isTrue();
+    assertThat(client.send("GET k")).isEqualTo("$-1");
+    heap.willMeasure(100, 30, 0);
+    passMs(5);
+    assertThat(rig.memory.holdsWrites()).isFalse();
+  }
+
+  @Test
+  void aSlowCollectionHoldsWritesOnlyBriefly() {
+    rig.tick();
+    heap.willMeasure(100, 100, 0);
+    for (int turn = 0; turn < 3; turn++) {
+      rig.tick();
+      assertThat(rig.memory.holdsWrites()).isTrue();
+      passMs(HeapGovernor.MAX_BUDGET_WAIT_MS);
+      assertThat(rig.memory.holdsWrites()).isFalse();
+      assertThat(client.send("SET k v")).isEqualTo("+OK");
+    }
+  }
+
+  @Test
   void aLargeCommandWaitsAtTheMemoryLimitBeforeItIsRefused() {
-    share.ledger().setLimit(limit::checkGrowth);
+    share.ledger().setLimit(process::checkGrowth);
     Reservation input = share.ledger().newReservation(MemoryKind.INPUT, null);
-    footprintBytes = 250 * MIB;
-    for (long ms = 0; ms < HeapBudget.MAX_HOLD_MS; ms += Reservation.TICK_MS) {
+    heap.willMeasure(250, 0, 0);
+    for (long ms = 0; ms < HeapGovernor.MAX_LIMIT_WAIT_MS; ms += Reservation.TICK_MS) {
       assertThat(input.reserveCommand(MIB, 0, MIB, 0, 0)).isEqualTo(MemoryGrant.WAIT);
       input.tick(false);
     }
@@ -109,20 +127,20 @@ class ProcessCapacityTest {
     assertThat(input.reserveCommand(MIB, 0, MIB, 0, 0))
         .as("the next command")
         .isEqualTo(MemoryGrant.LIMIT_REACHED);
-    footprintBytes = 0;
+    heap.willMeasure(0, 0, 0);
     assertThat(input.reserveCommand(MIB, 0, MIB, 0, 0)).isEqualTo(MemoryGrant.GRANTED);
   }
 
   @Test
   void aLargeCommandWaitsForRoomForItsCopiesOnTheHeap() {
-    share.ledger().setLimit(limit::checkGrowth);
+    share.ledger().setLimit(process::checkGrowth);
     share.ledger().setHeapRoom(() -> 100 * MIB);
     Reservation input = share.ledger().newReservation(MemoryKind.INPUT, null);
-    footprintBytes = 239 * MIB;
+    heap.willMeasure(239, 0, 0);
     assertThat(input.reserveCommand(MIB, 0, 0, 0, 0)).as("off-heap").isEqualTo(MemoryGrant.GRANTED);
     input.release();
     assertThat(input.reserveCommand(MIB, 0, MIB, 0, 0)).isEqualTo(MemoryGrant.WAIT);
-    footprintBytes = 200 * MIB;
+    heap.willMeasure(200, 0, 0);
     assertThat(input.reserveCommand(MIB, 0, MIB, 0, 0)).isEqualTo(MemoryGrant.GRANTED);
   }
 

@@ -10,6 +10,12 @@ public record HeapCapacity(long heapBytes, long reserveBytes) {
   /** Set by the launcher if the maximum heap size is all the memory of the host. */
   public static final String HOST_PROPERTY = "vedette.memory.host";
 
+  /** Set by the launcher to an {@code -Xmx} that the environment has for every JVM. */
+  private static final String INHERITED_PROPERTY = "vedette.memory.inherited";
+
+  /** Set by the launcher to the environment's {@code MaxRAMPercentage}. */
+  private static final String INHERITED_PERCENT_PROPERTY = "vedette.memory.inherited-percent";
+
   /**
    * Further heap for large commands, if the memory limit allows it. A small heap has no room for
    * them beside its data.
@@ -35,8 +41,15 @@ public record HeapCapacity(long heapBytes, long reserveBytes) {
 
   private static HeapCapacity ofThisProcess() {
     long maxBytes = Runtime.getRuntime().maxMemory();
-    return new HeapCapacity(
-        Boolean.getBoolean(HOST_PROPERTY) ? Math.min(maxBytes / 4, MAX_DEFAULT_BYTES) : maxBytes);
+    long limitBytes = Long.getLong(MemoryBudgets.LIMIT_PROPERTY, maxBytes);
+    String percent = System.getProperty(INHERITED_PERCENT_PROPERTY);
+    long defaultBytes =
+        percent != null
+            ? (long) (limitBytes * Double.parseDouble(percent) / 100)
+            : Boolean.getBoolean(HOST_PROPERTY)
+                ? Math.min(maxBytes / 4, MAX_DEFAULT_BYTES)
+                : maxBytes;
+    return new HeapCapacity(Math.min(maxBytes, Long.getLong(INHERITED_PROPERTY, defaultBytes)));
   }
 
   /** Returns a heap that holds this much data with ample room for garbage. */

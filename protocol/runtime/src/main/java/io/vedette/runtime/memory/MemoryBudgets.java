@@ -8,8 +8,10 @@ package io.vedette.runtime.memory;
  * @param isProxy whether the heap stores no data, and so has more room for input
  */
 public record MemoryBudgets(HeapCapacity heap, long outsideBytes, boolean isProxy) {
+  static final String LIMIT_PROPERTY = "vedette.memory.limit";
+
   /** The memory limit that the launcher has found for this process; 0 if it has none. */
-  public static final long LIMIT_BYTES = Long.getLong("vedette.memory.limit", 0);
+  public static final long LIMIT_BYTES = Long.getLong(LIMIT_PROPERTY, 0);
 
   /** Set for a proxy, which stores no data. The launcher then also allows more direct memory. */
   private static final String PROXY_PROPERTY = "vedette.memory.proxy";

@@ -23,46 +23,35 @@ class HeapSizeTest {
 
   @ParameterizedTest
   @CsvSource({"512m, 368", "2G, 1808", "1073741824, 848", "100m, 64"})
-  void theCeilingFollowsTheMemoryLimit(String limit, long heapMib) throws Exception {
+  void theMaximumHeapSizeFollowsTheMemoryLimit(String limit, long heapMib) throws Exception {
     assertThat(heapOptions("VEDETTE_JVM_OPTS=-XX:MaxRAM=" + limit))
         .startsWith("-Xmx" + (heapMib << 20) + " -Dvedette.memory.limit=");
   }
 
   @Test
-  void withoutALimitTheCeilingIsTheMemoryOfTheHost() throws Exception {
+  void withoutALimitTheMaximumHeapSizeIsTheMemoryOfTheHost() throws Exception {
     assertThat(heapOptions("")).startsWith("-XX:MaxRAMPercentage=100 -Dvedette.memory.host=true");
   }
 
   @ParameterizedTest
-  @CsvSource({"VEDETTE_JVM_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+  @CsvSource({"VEDETTE_JVM_OPTS", "_JAVA_OPTIONS"})
   void theHeapSizeOfTheUserStays(String variable) throws Exception {
     assertThat(heapOptions(variable + "=-Xmx1g")).isEmpty();
   }
 
   @ParameterizedTest
   @CsvSource({
-    "JAVA_TOOL_OPTIONS, -Xmx64m, --maxmemory 1gb",
-    "JDK_JAVA_OPTIONS, -XX:MaxHeapSize=64m, --config limited.conf",
-    "JAVA_TOOL_OPTIONS, -XX:MaxRAMPercentage=5, including.conf",
-    "VEDETTE_JVM_OPTS, -XX:MaxRAMPercentage=5, - <limited.conf"
+    "JAVA_TOOL_OPTIONS, -Xmx64m, inherited=67108864",
+    "JDK_JAVA_OPTIONS, -XX:MaxHeapSize=1G, inherited=1073741824",
+    "JAVA_TOOL_OPTIONS, -XX:MaxRAMPercentage=5, inherited-percent=5",
+    "VEDETTE_JVM_OPTS, -XX:MaxRAMPercentage=37.5, inherited-percent=37.5"
   })
-  void maxmemoryOverridesAHeapSizeThatIsMeantForAnyJvm(
-      String variable, String option, String arguments) throws Exception {
-    write("limited.conf", "port 1\n MaxMemory 1gb\n");
-    write("including.conf", "include \"limited.conf\"\n");
-    write("unlimited.conf", "maxmemory 0\nmaxmemory-samples 5\n# maxmemory 1gb\n");
-    String sizing = variable + "='-Da=b " + option + "'; size_heap ";
-    String print = "; echo $" + variable + " ${jvm[*]}";
-
-    assertThat(shell(sizing + arguments + print)).startsWith("-Da=b -XX:MaxRAMPercentage=100");
-    assertThat(shell(sizing + "unlimited.conf" + print)).isEqualTo("-Da=b " + option);
-  }
-
-  @Test
-  void theProcessStillGetsItsStandardInput() throws Exception {
-    write("input", "maxmemory 1gb");
-    assertThat(shell("exec <input; JAVA_TOOL_OPTIONS=-Xmx1g size_heap -; cat"))
-        .isEqualTo("maxmemory 1gb");
+  void aHeapSizeThatIsMeantForAnyJvmBecomesAProperty(
+      String variable, String option, String property) throws Exception {
+    assertThat(
+            shell(
+                variable + "='-Da=b " + option + "'; size_heap; echo $" + variable + " ${jvm[*]}"))
+        .startsWith("-Da=b -Dvedette.memory." + property + " -XX:MaxRAMPercentage=100");
   }
 
   @ParameterizedTest

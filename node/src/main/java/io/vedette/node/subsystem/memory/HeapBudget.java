@@ -6,11 +6,11 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Decides how much of its maximum heap size, the <em>ceiling</em>, a process may use. That
- * <em>budget</em> follows {@code maxmemory}, and grows for data that a copy cannot refuse. Guarded
- * by the lock of the {@link MemoryShare}.
+ * Decides how much of its maximum heap size a process may use. That <em>budget</em> follows {@code
+ * maxmemory}, and grows for data that a copy cannot refuse. Guarded by the lock of the {@link
+ * MemoryShare}.
  */
-final class MemoryPlan {
+final class HeapBudget {
   /** The budget changes in steps of this size, so that most writes leave it alone. */
   private static final long STEP_BYTES = 1 << 20;
 
@@ -27,7 +27,7 @@ final class MemoryPlan {
 
   private final Set<CopyData> copies = new HashSet<>();
   private final long minHeapBytes;
-  private final HeapCapacity ceiling;
+  private final HeapCapacity maxHeap;
   private final HeapCapacity atStart;
 
   /** The budget without {@code maxmemory}. Removing a limit must never lower the capacity. */
@@ -36,27 +36,27 @@ final class MemoryPlan {
   private long maxMemoryBytes;
   private long totalBytes;
 
-  private MemoryPlan(
-      long minHeapBytes, HeapCapacity unlimited, HeapCapacity ceiling, long maxMemoryBytes) {
+  private HeapBudget(
+      long minHeapBytes, HeapCapacity unlimited, HeapCapacity maxHeap, long maxMemoryBytes) {
     this.minHeapBytes = minHeapBytes;
     this.unlimited = unlimited;
-    this.ceiling = ceiling;
+    this.maxHeap = maxHeap;
     setMaxMemory(maxMemoryBytes);
     this.atStart = configured();
   }
 
-  /** Returns a plan whose budget is always the whole heap. */
-  static MemoryPlan fixed(HeapCapacity heap) {
-    return new MemoryPlan(heap.heapBytes(), heap, heap, 0);
+  /** Returns a budget that is always the whole heap. */
+  static HeapBudget fixed(HeapCapacity heap) {
+    return new HeapBudget(heap.heapBytes(), heap, heap, 0);
   }
 
   /**
-   * Returns a plan that follows {@code maxmemory}, which is 0 for no limit.
+   * Returns a budget that follows {@code maxmemory}, which is 0 for no limit.
    *
    * @param unlimited the budget without {@code maxmemory}
    */
-  static MemoryPlan following(long maxMemoryBytes, HeapCapacity unlimited, HeapCapacity ceiling) {
-    return new MemoryPlan(0, unlimited, ceiling, maxMemoryBytes);
+  static HeapBudget following(long maxMemoryBytes, HeapCapacity unlimited, HeapCapacity maxHeap) {
+    return new HeapBudget(0, unlimited, maxHeap, maxMemoryBytes);
   }
 
   void setMaxMemory(long bytes) {
@@ -67,7 +67,7 @@ final class MemoryPlan {
     }
   }
 
-  boolean hasMaxMemory() {
+  private boolean hasMaxMemory() {
     return maxMemoryBytes > 0;
   }
 
@@ -106,12 +106,12 @@ final class MemoryPlan {
   /** Returns the budget for {@code maxmemory} alone. */
   HeapCapacity configured() {
     return hasMaxMemory()
-        ? withinCeiling(HeapCapacity.forData(limitBytes()).heapBytes())
+        ? withinMaxHeap(HeapCapacity.forData(limitBytes()).heapBytes())
         : unlimited;
   }
 
   private long limitBytes() {
-    return hasMaxMemory() ? Math.min(maxMemoryBytes, ceiling.heapBytes()) : unlimited.dataBytes();
+    return hasMaxMemory() ? Math.min(maxMemoryBytes, maxHeap.heapBytes()) : unlimited.dataBytes();
   }
 
   /**
@@ -120,7 +120,7 @@ final class MemoryPlan {
    * @param loadingBytes the data that is being loaded from disk, which no copy counts yet
    * @param overheadBytes the logs, snapshots and other memory that is not data
    */
-  HeapCapacity budget(int copyCount, long loadingBytes, long overheadBytes) {
+  HeapCapacity current(int copyCount, long loadingBytes, long overheadBytes) {
     long configuredBytes = configured().heapBytes();
     // Overhead that fitted at the start must not take the place of data under a lower maxmemory.
     long moreBytes =
@@ -131,7 +131,7 @@ final class MemoryPlan {
     moreBytes += excessBytes(copyCount, loadingBytes) / 8 * 9;
     return moreBytes < STEP_BYTES
         ? configured()
-        : withinCeiling(configuredBytes + moreBytes / STEP_BYTES * STEP_BYTES);
+        : withinMaxHeap(configuredBytes + moreBytes / STEP_BYTES * STEP_BYTES);
   }
 
   /** Returns the held data beyond the copies' shares, unless other copies leave room for it. */
@@ -148,11 +148,11 @@ final class MemoryPlan {
     return Math.min(bytes, overBytes);
   }
 
-  private HeapCapacity withinCeiling(long wantedBytes) {
-    if (Math.max(wantedBytes, minHeapBytes) >= ceiling.heapBytes()) {
-      return ceiling;
+  private HeapCapacity withinMaxHeap(long wantedBytes) {
+    if (Math.max(wantedBytes, minHeapBytes) >= maxHeap.heapBytes()) {
+      return maxHeap;
     }
     return new HeapCapacity(
-        wantedBytes, Math.min(HeapCapacity.RESERVE_BYTES, ceiling.heapBytes() - wantedBytes));
+        wantedBytes, Math.min(HeapCapacity.RESERVE_BYTES, maxHeap.heapBytes() - wantedBytes));
   }
 }

@@ -3,7 +3,7 @@ package io.vedette.node.subsystem.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.machine.ProcessMemory;
-import io.vedette.node.subsystem.memory.MemoryPlan.CopyData;
+import io.vedette.node.subsystem.memory.HeapBudget.CopyData;
 import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryKind;
@@ -11,13 +11,13 @@ import io.vedette.runtime.memory.MemoryLedger;
 import org.junit.jupiter.api.Test;
 
 /** The process starts with {@code maxmemory 288mb}, which is 256 MiB of data and its overhead. */
-class MemoryPlanTest {
+class HeapBudgetTest {
   private static final long MIB = 1 << 20;
   private static final HeapCapacity UNLIMITED = new HeapCapacity(1000 * MIB);
-  private static final HeapCapacity CEILING = new HeapCapacity(4000 * MIB);
+  private static final HeapCapacity MAX_HEAP = new HeapCapacity(4000 * MIB);
   private static final HeapCapacity AT_START = heapFor(288);
 
-  private final MemoryPlan plan = MemoryPlan.following(288 * MIB, UNLIMITED, CEILING);
+  private final HeapBudget heapBudget = HeapBudget.following(288 * MIB, UNLIMITED, MAX_HEAP);
   private final CopyData master = new CopyData();
   private final CopyData replica = new CopyData();
 
@@ -26,93 +26,93 @@ class MemoryPlanTest {
   }
 
   private HeapCapacity budget(int copies) {
-    return plan.budget(copies, 0, 0);
+    return heapBudget.current(copies, 0, 0);
   }
 
   @Test
-  void theBudgetFollowsMaxmemoryUpToTheCeiling() {
+  void theBudgetFollowsMaxmemoryUpToTheMaximumHeapSize() {
     assertThat(budget(1)).isEqualTo(AT_START);
-    plan.setMaxMemory(800 * MIB);
+    heapBudget.setMaxMemory(800 * MIB);
     assertThat(budget(1)).isEqualTo(heapFor(800));
-    plan.setMaxMemory(3464 * MIB);
+    heapBudget.setMaxMemory(3464 * MIB);
     assertThat(budget(1)).isEqualTo(new HeapCapacity(3977 * MIB, 23 * MIB));
-    plan.setMaxMemory(Long.MAX_VALUE);
-    assertThat(budget(1)).isEqualTo(CEILING);
+    heapBudget.setMaxMemory(Long.MAX_VALUE);
+    assertThat(budget(1)).isEqualTo(MAX_HEAP);
   }
 
   @Test
   void removingMaxmemoryNeverLowersTheCapacity() {
-    plan.setMaxMemory(0);
+    heapBudget.setMaxMemory(0);
     assertThat(budget(1)).isEqualTo(UNLIMITED);
-    plan.setMaxMemory(2000 * MIB);
-    plan.setMaxMemory(0);
+    heapBudget.setMaxMemory(2000 * MIB);
+    heapBudget.setMaxMemory(0);
     assertThat(budget(1).heapBytes()).isEqualTo(heapFor(2000).heapBytes());
   }
 
   @Test
   void aHeapThatTheOperatorSizedIsTheBudget() {
-    MemoryPlan fixed = MemoryPlan.fixed(CEILING);
+    HeapBudget fixed = HeapBudget.fixed(MAX_HEAP);
     fixed.setMaxMemory(MIB);
-    assertThat(fixed.budget(1, 0, 0)).isEqualTo(CEILING);
+    assertThat(fixed.current(1, 0, 0)).isEqualTo(MAX_HEAP);
   }
 
   @Test
   void aMastersWritesNeverRaiseTheBudget() {
-    plan.setData(master, 512 * MIB, false);
+    heapBudget.setData(master, 512 * MIB, false);
     assertThat(budget(1)).isEqualTo(AT_START);
   }
 
   @Test
   void loadedDataRaisesTheBudgetUntilItIsDeleted() {
-    assertThat(plan.budget(1, 512 * MIB, 0)).isEqualTo(heapFor(576));
-    plan.setData(master, 512 * MIB, true);
-    plan.setData(master, 600 * MIB, false);
+    assertThat(heapBudget.current(1, 512 * MIB, 0)).isEqualTo(heapFor(576));
+    heapBudget.setData(master, 512 * MIB, true);
+    heapBudget.setData(master, 600 * MIB, false);
     assertThat(budget(1)).isEqualTo(heapFor(576));
-    plan.setData(master, 384 * MIB, false);
+    heapBudget.setData(master, 384 * MIB, false);
     assertThat(budget(1)).isEqualTo(heapFor(432));
-    plan.setData(master, 100 * MIB, false);
+    heapBudget.setData(master, 100 * MIB, false);
     assertThat(budget(1)).isEqualTo(AT_START);
   }
 
   @Test
   void aLowerMaxmemoryKeepsRoomForTheDataUntilItIsEvicted() {
-    plan.setData(master, 256 * MIB, false);
-    plan.setMaxMemory(72 * MIB);
+    heapBudget.setData(master, 256 * MIB, false);
+    heapBudget.setMaxMemory(72 * MIB);
     assertThat(budget(1)).isEqualTo(AT_START);
-    plan.setData(master, 64 * MIB, false);
+    heapBudget.setData(master, 64 * MIB, false);
     assertThat(budget(1)).isEqualTo(heapFor(72));
   }
 
   @Test
   void aLargeReplicaLeavesAMasterOnItsNodeItsShare() {
-    plan.setData(replica, 256 * MIB, true);
+    heapBudget.setData(replica, 256 * MIB, true);
     assertThat(budget(2)).isEqualTo(AT_START);
-    plan.setData(master, 128 * MIB, false);
+    heapBudget.setData(master, 128 * MIB, false);
     assertThat(budget(2)).isEqualTo(heapFor(432));
   }
 
   @Test
   void aFullResyncGetsRoomForItsNewDataButNotForTheOldBesideIt() {
-    plan.setData(replica, 256 * MIB, true);
-    plan.setIncoming(replica, 256 * MIB);
+    heapBudget.setData(replica, 256 * MIB, true);
+    heapBudget.setIncoming(replica, 256 * MIB);
     assertThat(budget(1)).isEqualTo(AT_START);
-    plan.setIncoming(replica, 512 * MIB);
+    heapBudget.setIncoming(replica, 512 * MIB);
     assertThat(budget(1)).isEqualTo(heapFor(576));
-    plan.setIncoming(replica, 0);
+    heapBudget.setIncoming(replica, 0);
     assertThat(budget(1)).isEqualTo(AT_START);
   }
 
   @Test
   void backlogsThatFittedAtTheStartDoNotDisplaceData() {
-    plan.setMaxMemory(72 * MIB);
-    assertThat(plan.budget(1, 0, 97 * MIB)).isEqualTo(heapFor(144));
-    assertThat(plan.budget(1, 0, 900 * MIB)).isEqualTo(AT_START);
+    heapBudget.setMaxMemory(72 * MIB);
+    assertThat(heapBudget.current(1, 0, 97 * MIB)).isEqualTo(heapFor(144));
+    assertThat(heapBudget.current(1, 0, 900 * MIB)).isEqualTo(AT_START);
   }
 
   @Test
   void theLimitsOfCommandsFollowTheBudgetButNeverFallBelowThoseOfTheStart() {
     MemoryLedger ledger = new MemoryLedger(MemoryBudgets.of(UNLIMITED, 0));
-    MemoryShare share = new MemoryShare(ledger, ProcessMemory.unmeasured(), plan);
+    MemoryShare share = new MemoryShare(ledger, ProcessMemory.unmeasured(), heapBudget);
     long startBytes = ledger.commandBytes();
     assertThat(startBytes).isLessThan(AT_START.heapBytes());
     share.setMaxMemory(800 * MIB);
@@ -127,7 +127,7 @@ class MemoryPlanTest {
   @Test
   void aLowerMaxmemoryLeavesSnapshotsTheRoomThatTheyHadAtTheStart() {
     MemoryLedger ledger = new MemoryLedger(MemoryBudgets.of(UNLIMITED, 0));
-    MemoryShare share = new MemoryShare(ledger, ProcessMemory.unmeasured(), plan);
+    MemoryShare share = new MemoryShare(ledger, ProcessMemory.unmeasured(), heapBudget);
     share.add(MemoryKind.DATA, 128 * MIB);
     long freeBytes = share.freeBytes();
     share.setMaxMemory(144 * MIB);
