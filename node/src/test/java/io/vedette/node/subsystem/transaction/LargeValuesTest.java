@@ -3,6 +3,7 @@ package io.vedette.node.subsystem.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.node.engine.ShardRig;
+import io.vedette.node.proxy.client.AtomicCommandsMode;
 import io.vedette.node.proxy.local.ProxyHarness.FakeClient;
 import io.vedette.node.subsystem.memory.MaxMemoryEnforcer;
 import io.vedette.node.subsystem.transaction.execution.CommandSplitter;
@@ -112,6 +113,36 @@ class LargeValuesTest {
     }
 
     assertThat(rig.call(client, unlink.toString())).isEqualTo(":3");
+  }
+
+  private void leaveNoMemoryForAtomicCommands() {
+    rig.proxies.getFirst().core.atomicity().setMode(AtomicCommandsMode.YES);
+    for (ShardRig shard : rig.shards) {
+      shard.memory.tick();
+      assertThat(shard.memory.tryReserve(shard.memory.freeBytes() - 3_000_000)).isTrue();
+    }
+  }
+
+  @Test
+  void aMultiKeyCommandWithoutMemoryForATransactionIsSplitByShard() {
+    String a = "{a}" + MEGABYTE;
+    String b = "{b}" + MEGABYTE;
+    leaveNoMemoryForAtomicCommands();
+
+    assertThat(rig.call(client, "MSET " + a + " 1 " + b + " 2", "GET " + b)).isEqualTo("+OK|$1|2");
+    assertThat(rig.call(client, "KEYS *").replace(MEGABYTE, "")).contains("*2", "{a}", "{b}");
+    assertThat(rig.call(client, "DEL " + a + " " + b, "DBSIZE")).isEqualTo(":2|:0");
+    rig.awaitRest();
+  }
+
+  @Test
+  void aCommandThatCannotBeSplitStillFailsWithoutEffect() {
+    leaveNoMemoryForAtomicCommands();
+
+    assertThat(rig.call(client, "MSETNX a " + MEGABYTE + " b " + MEGABYTE)).startsWith("-OOM");
+    assertThat(rig.call(client, "MULTI", "MSET a " + MEGABYTE + " b " + MEGABYTE, "EXEC"))
+        .contains("OOM");
+    assertThat(rig.call(client, "DBSIZE")).isEqualTo(":0");
   }
 
   private static String randomText() {

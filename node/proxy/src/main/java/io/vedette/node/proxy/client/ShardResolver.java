@@ -18,6 +18,12 @@ public interface ShardResolver {
   /** Whether each shard may execute its part of a command's request alone. */
   boolean isDivisible(ProxySession session, PendingCommand command, CommandBatch request);
 
+  /**
+   * Sends each shard its part of a command that is too large for a transaction. Returns false if
+   * the command cannot be split.
+   */
+  boolean trySplit(ProxySession session, PendingCommand place, CommandBatch request);
+
   /** Continues a command on the shards that it needs; returns false if that is not possible. */
   boolean tryDelegate(ProxySession session, PendingCommand command, CommandBatch request);
 }

@@ -6,6 +6,7 @@ import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.ReplyCollector;
 import io.vedette.node.proxy.upstream.queue.Requester;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -30,6 +31,11 @@ abstract class Gather implements ReplyCollector {
 
   private int handovers;
 
+  /** The number of parts of a write that its client expects to be atomic; otherwise 0. */
+  private int atomicParts;
+
+  private int executedParts;
+
   /**
    * @param place the command's position in its client's reply order
    * @param parts the number of replies to expect
@@ -48,6 +54,11 @@ abstract class Gather implements ReplyCollector {
   final void setRestartAction(Runnable task) {
     again = task;
     handovers = core.shards().handovers();
+  }
+
+  /** Makes an error state that other shards have executed their parts. */
+  final void reportPartialWrite() {
+    atomicParts = missing;
   }
 
   final Requester client() {
@@ -70,6 +81,7 @@ abstract class Gather implements ReplyCollector {
   @Override
   public final void onPart(int index, byte[] bytes, int from, int to) {
     partBytes += to - from;
+    executedParts += bytes[from] == '-' ? 0 : 1;
     if (bytes[from] == '-' && !isMerged(bytes, from)) {
       if (error == null) {
         error = Arrays.copyOfRange(bytes, from, to);
@@ -89,7 +101,7 @@ abstract class Gather implements ReplyCollector {
       return;
     }
     if (error != null) {
-      place.answer(error);
+      place.answer(atomicParts > 0 && executedParts > 0 ? describePartialWrite() : error);
       return;
     }
     if (tryRequestMore()) {
@@ -101,6 +113,13 @@ abstract class Gather implements ReplyCollector {
     finish(out);
     place.answer(out.bytes(), 0, out.size());
     out.clear();
+  }
+
+  private byte[] describePartialWrite() {
+    return RespArrayBuilder.bytes(
+        RespArrayBuilder.text(error).stripTrailing()
+            + " The command was too large for a transaction, and was executed on "
+            + (executedParts + " of its " + atomicParts + " shards.\r\n"));
   }
 
   /** The merged reply is a second copy. Half of it fits into the heap that is kept for input. */

@@ -121,6 +121,9 @@ public final class Scatter {
     }
     Kind kind = spec.isWrite() ? Kind.WRITE : Kind.READ;
     Gather gather = gatherOf(spec, place, parts, shardOfKey, partOfShard);
+    if (spec.isWrite() && session != null && session.isAtomic()) {
+      gather.reportPartialWrite();
+    }
     for (int shard = 0; shard < keysOfShard.length; shard++) {
       if (keysOfShard[shard] > 0) {
         ReplyBuffer request = core.request();

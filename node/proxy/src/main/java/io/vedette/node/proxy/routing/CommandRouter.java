@@ -44,6 +44,14 @@ import java.util.List;
 public final class CommandRouter implements CommandDispatch {
   private static final int WEB_WORD_BYTES = 6;
 
+  /**
+   * A larger MSET or DEL is split by shard. As a transaction, it would have to fit several times
+   * into the memory of the proxy and of one master.
+   */
+  private static final int MAX_ATOMIC_BYTES = 16 << 20;
+
+  private static final int MAX_ATOMIC_KEYS = 100_000;
+
   /** The XREAD and XREADGROUP keyword that precedes the keys. */
   private static final String STREAMS = "STREAMS";
 
@@ -540,11 +548,20 @@ public final class CommandRouter implements CommandDispatch {
     int shard = shardOf(batch, command, spec);
     if (shard != SlotRouting.CROSS) {
       return sendOrJoinGroup(session, batch, command, spec, shard);
-    } else if (session.isAtomic() && (spec.isWrite() || session.reads() == null)) {
-      return across(session, batch, command, spec);
-    } else {
-      scatter.spread(session, batch, command, spec);
     }
+    if (!session.isAtomic() || !spec.isWrite() && session.reads() != null) {
+      scatter.spread(session, batch, command, spec);
+      return true;
+    }
+    if (batch.wireBytes(command) <= MAX_ATOMIC_BYTES
+        && (batch.argumentCount(command) - spec.firstKey()) / spec.keyStep() <= MAX_ATOMIC_KEYS) {
+      return across(session, batch, command, spec);
+    }
+    if (session.hasUnanswered()) {
+      return false;
+    }
+    scatter.spread(session, batch, command, spec);
+    session.pauseUntilAnswered();
     return true;
   }
 

@@ -11,6 +11,7 @@ import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
@@ -139,6 +140,19 @@ final class KeyShardResolver implements ShardResolver {
   public boolean isDivisible(ProxySession session, PendingCommand command, CommandBatch request) {
     return routes.of(specOf(request, request.size() - 1)) == Route.MANY_KEYS
         && (!command.isWhole() || !session.isAtomic());
+  }
+
+  @Override
+  public boolean trySplit(ProxySession session, PendingCommand place, CommandBatch request) {
+    CommandSpec spec = specOf(request, 0);
+    if (routes.of(spec) == Route.MANY_KEYS) {
+      scatter.spread(place, session, session.preface(), request, 0, spec);
+    } else if (spec.name().equals("keys")) {
+      scatter.scatterAllKeysCommand(session, place, spec, CommandText.of(request, 0));
+    } else {
+      return false;
+    }
+    return true;
   }
 
   @Override

@@ -37,6 +37,9 @@ import java.util.List;
  * <p>Confined to one event loop.
  */
 final class ForwardedTransaction {
+  /** The errors of a transaction that was too large, and had no effect. */
+  private static final List<String> SIZE_REFUSALS =
+      List.of("OOM not enough", "ERR This command would send more");
 
   private enum State implements ProtocolState<State> {
     CREATED,
@@ -248,9 +251,22 @@ final class ForwardedTransaction {
               + coordinator.name()
               + " failed: the command was not executed.");
     } else {
-      place.answer(reply, from, to);
+      if (!trySplit(error)) {
+        place.answer(reply, from, to);
+      }
       transitionTo(State.DONE);
     }
+  }
+
+  /**
+   * Gives up the atomicity of a single command that was refused for its size. A rerouted command is
+   * already in its client's queue, where its parts would wait for it.
+   */
+  private boolean trySplit(String error) {
+    return !commands.isTransaction()
+        && place.route().carrier() == null
+        && SIZE_REFUSALS.stream().anyMatch(error::startsWith)
+        && core.shardResolver().trySplit(session, place, parsed);
   }
 
   private void retry(String error) {

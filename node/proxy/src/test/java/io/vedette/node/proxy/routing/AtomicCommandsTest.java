@@ -77,6 +77,28 @@ class AtomicCommandsTest {
   }
 
   @Test
+  void aWriteWithTooManyKeysForATransactionIsSplitAndReportsAPartialEffect() {
+    client.send("DEL b" + " a".repeat(100_000), "GET b");
+    assertThat(received()).element(0).isEqualTo("DEL b");
+    reply(0, ":1");
+    assertThat(received()).containsExactly("", "");
+    reply(1, "-MISCONF No disk.");
+    assertThat(client.replies())
+        .isEqualTo(
+            "-MISCONF No disk. The command was too large for a transaction, and was executed on 1"
+                + " of its 2 shards.");
+    assertThat(received()).containsExactly("GET b", "");
+  }
+
+  @Test
+  void aWriteThatAFullShardRefusesIsNotSplit() {
+    client.send("MSET b 1 a 1");
+    reply(received().indexOf("TRANSACT"), "-OOM command not allowed when used memory");
+    assertThat(client.replies()).startsWith("-OOM");
+    assertThat(received()).containsExactly("", "");
+  }
+
+  @Test
   void anAgeWithinTheMarginForDriftRepeatsTheReads() {
     client.send("GET b", "GET a");
     received();
