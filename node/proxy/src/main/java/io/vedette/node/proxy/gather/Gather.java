@@ -9,6 +9,8 @@ import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.resp.RespArrayBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Merges the replies of several shards into one reply. If any shard returns an error, the client
@@ -16,6 +18,12 @@ import java.util.Arrays;
  * remains in flight.
  */
 abstract class Gather implements ReplyCollector {
+  private static final Logger LOG = LoggerFactory.getLogger("Proxy");
+
+  private static final byte[] FAILED =
+      "-ERR the command was executed, but the proxy could not merge its replies; see its log\r\n"
+          .getBytes(StandardCharsets.US_ASCII);
+
   private static final byte[] TOO_LARGE =
       "-ERR the command was executed, but its merged reply exceeds the proxy's free memory\r\n"
           .getBytes(StandardCharsets.US_ASCII);
@@ -82,14 +90,18 @@ abstract class Gather implements ReplyCollector {
   public final void onPart(int index, byte[] bytes, int from, int to) {
     partBytes += to - from;
     executedParts += bytes[from] == '-' ? 0 : 1;
-    if (bytes[from] == '-' && !isMerged(bytes, from)) {
-      if (error == null) {
-        error = Arrays.copyOfRange(bytes, from, to);
+    try {
+      if (bytes[from] == '-' && !isMerged(bytes, from)) {
+        if (error == null) {
+          error = Arrays.copyOfRange(bytes, from, to);
+        }
+      } else if (hasHeapToMerge()) {
+        merge(index, bytes, from, to);
+      } else if (error == null) {
+        error = TOO_LARGE;
       }
-    } else if (hasHeapToMerge()) {
-      merge(index, bytes, from, to);
-    } else if (error == null) {
-      error = TOO_LARGE;
+    } catch (RuntimeException | OutOfMemoryError e) {
+      error = logFailure(e);
     }
     if (--missing > 0) {
       return;
@@ -109,10 +121,21 @@ abstract class Gather implements ReplyCollector {
     }
     ReplyBuffer out = core.scratch();
     out.protocol(place.client().protocol());
-    out.reserve((int) partBytes);
-    finish(out);
+    try {
+      out.reserve((int) partBytes);
+      finish(out);
+    } catch (RuntimeException | OutOfMemoryError e) {
+      out.clear();
+      out.raw(logFailure(e));
+    }
     place.answer(out.bytes(), 0, out.size());
     out.clear();
+  }
+
+  /** Returns the error for the client. */
+  private static byte[] logFailure(Throwable cause) {
+    LOG.warn("Cannot merge the replies of the shards", cause);
+    return cause instanceof OutOfMemoryError ? TOO_LARGE : FAILED;
   }
 
   private byte[] describePartialWrite() {

@@ -25,6 +25,9 @@ final class ScanStep extends Gather {
   /** Each shard takes a round trip, and can visit {@code COUNT} keys that do not match. */
   private static final int MAX_SHARDS = 16;
 
+  /** A reply of this size takes no keys of further shards, whatever its {@code COUNT}. */
+  private static final int MAX_CONTINUED_BYTES = 1 << 20;
+
   private final ProxySession session;
   private final int db;
   private final List<byte[]> arguments;
@@ -88,6 +91,7 @@ final class ScanStep extends Gather {
         || following
             >= Math.min(Math.min(shards, core().routing().shards()), firstShard + MAX_SHARDS)
         || keys >= count()
+        || elements.size() >= MAX_CONTINUED_BYTES
         || core().shard(following).isSharedWaitingForMaster()) {
       return false;
     }

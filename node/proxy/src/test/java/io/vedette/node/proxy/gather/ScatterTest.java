@@ -273,6 +273,28 @@ class ScatterTest {
   }
 
   @Test
+  void scanDoesNotContinueAfterAMegabyte() {
+    String key = "k".repeat(1 << 20);
+    client.send("SCAN 0 COUNT 1000000");
+    proxy.accept();
+    proxy.link(0).received();
+    proxy.link(0).reply("*2|$1|0|*1|$" + key.length() + "|" + key);
+    assertThat(client.replies().replace(key, "key")).isEqualTo("*2|$1|1|*1|$1048576|key");
+  }
+
+  @Test
+  void aFailedMergeAnswersItsCommandAndKeepsTheConnection() {
+    client.send("SCAN 0", "PING");
+    proxy.accept();
+    proxy.link(0).received();
+    proxy.link(0).reply("*2|$1|0|*0");
+    proxy.accept();
+    proxy.link(1).received();
+    proxy.link(1).reply(":1");
+    assertThat(client.replies()).matches("-ERR the command was executed, but [^|]*\\|\\+PONG");
+  }
+
+  @Test
   void scanContinuesWhileAnotherClientsWatchConnects() {
     client.send("SCAN 0");
     proxy.accept();
