@@ -30,14 +30,21 @@ public final class BufferedEffects {
   private final List<Run> runs = new ArrayList<>();
   private int filled;
   private int commands;
+  private boolean keepsBytes;
 
   BufferedEffects() {
     pieces.add(first);
   }
 
-  /** Starts a new command. */
-  void begin(int database) {
+  /**
+   * Starts a new command.
+   *
+   * @param isKept whether the log keeps writes. If it does not at the first command, the bytes of
+   *     the whole transaction are only counted.
+   */
+  void begin(int database, boolean isKept) {
     commands++;
+    keepsBytes = runs.isEmpty() ? isKept : keepsBytes;
     if (runs.isEmpty() || runs.getLast().database != database) {
       runs.add(new Run(database));
     }
@@ -47,7 +54,7 @@ public final class BufferedEffects {
   void add(byte[] bytes, int from, int length) {
     runs.getLast().bytes += length;
     int copied = 0;
-    while (copied < length) {
+    while (keepsBytes && copied < length) {
       byte[] piece = pieces.getLast();
       if (filled == piece.length) {
         piece = new byte[LARGE_PIECE_BYTES];
@@ -112,6 +119,10 @@ public final class BufferedEffects {
     int at = 0;
     for (Run run : runs) {
       log.select(run.database);
+      if (!keepsBytes) {
+        log.skip(run.bytes);
+        continue;
+      }
       for (long left = run.bytes; left > 0; ) {
         if (at == pieces.get(piece).length) {
           // The log now has this piece, and a large transaction does not fit twice.

@@ -101,9 +101,27 @@ public final class ReplicationLog {
       drop(head);
       head = head.next;
     }
-    boolean isKept = keepsBacklog || !readers.isEmpty();
-    head = new LogChunk(isKept ? array() : EMPTY_BUFFER, null, 0, offsetBytes);
+    head = new LogChunk(keepsWrites() ? array() : EMPTY_BUFFER, null, 0, offsetBytes);
     tail = head;
+  }
+
+  /** Whether a backlog or a reader needs the writes. Otherwise their bytes are only counted. */
+  public boolean keepsWrites() {
+    return keepsBacklog || !readers.isEmpty();
+  }
+
+  /**
+   * Advances the offset past writes that were only counted. A reader starts with a snapshot, so
+   * none can have been opened during their transaction.
+   */
+  void skip(long bytes) {
+    if (tail.bytes == EMPTY_BUFFER) {
+      tail.start += bytes;
+    } else if (readers.isEmpty()) {
+      begin(offset() + bytes);
+    } else {
+      throw new IllegalStateException("a reader was opened during a transaction");
+    }
   }
 
   /** Whether recent bytes are kept for partial resyncs, even if no reader needs them. */
@@ -175,7 +193,7 @@ public final class ReplicationLog {
   /** Appends a write to a database, given as the RESP bytes that replay it. */
   public void append(int inDatabase, byte[] bytes, int from, int length) {
     if (inTransaction) {
-      held.begin(inDatabase);
+      held.begin(inDatabase, keepsWrites());
       held.add(bytes, from, length);
       return;
     }

@@ -3,12 +3,15 @@ package io.vedette.node.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.vedette.offheap.PagedBytes;
 import io.vedette.store.client.OutputBufferLimit;
 import java.io.ByteArrayOutputStream;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class ReplicationLogTest {
@@ -35,6 +38,47 @@ class ReplicationLogTest {
   private void write(int database, String bytes) {
     byte[] b = bytes.getBytes(StandardCharsets.US_ASCII);
     log.append(database, b, 0, b.length);
+  }
+
+  @Test
+  void aTransactionThatNothingReadsIsOnlyCounted() {
+    ReplicationLog unread = ReplicationLog.withoutBacklog(ReplicationLog.MIN_BACKLOG_BYTES);
+    byte[] large = new byte[1 << 20];
+    ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    Consumer<ReplicationLog> transaction =
+        to -> {
+          to.beginTransaction();
+          to.append(0, large, 0, large.length);
+          BufferedEffects.Mark mark = to.mark();
+          to.append(2, PING, 0, PING.length);
+          to.rollBackTo(mark);
+          for (int i = 0; i < 30; i++) {
+            to.append(i / 10, large, 0, large.length);
+          }
+          to.endTransaction();
+        };
+    transaction.accept(log);
+
+    long allocatedBytes = thread.getCurrentThreadAllocatedBytes();
+    transaction.accept(unread);
+
+    assertThat(thread.getCurrentThreadAllocatedBytes() - allocatedBytes).isLessThan(large.length);
+    assertThat(unread.offset()).isEqualTo(log.offset());
+  }
+
+  @Test
+  void aBacklogThatStartsDuringACountedTransactionBeginsAfterIt() {
+    ReplicationLog unread = ReplicationLog.withoutBacklog(ReplicationLog.MIN_BACKLOG_BYTES);
+    unread.beginTransaction();
+    unread.append(0, PING, 0, PING.length);
+    unread.keepBacklog();
+    unread.append(0, PING, 0, PING.length);
+    unread.endTransaction();
+    long end = unread.offset();
+    unread.append(0, PING, 0, PING.length);
+
+    assertThat(readAll(unread.read(unread.firstOffset()))).doesNotContain("MULTI", "SELECT");
+    assertThat(readAll(unread.read(end))).isEqualTo("*1\r\n$4\r\nPING\r\n");
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.Refusal;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Lets {@link ScriptScheduler} inspect and control the running script. Confined to the shard's
@@ -34,6 +35,9 @@ public interface RunningScripts {
 
   /** Refuses further calls of these scripts and functions, and of no others. */
   void setRefused(Set<String> names);
+
+  /** Sets the check for a replica that may take over from a script without memory. */
+  void setSuccessorCheck(BooleanSupplier check);
 
   /** Ends the running script by throwing. Only the action of {@link #onInterval} may call it. */
   void abort();

@@ -17,6 +17,7 @@ import io.vedette.store.command.Session;
 import io.vedette.store.command.Transaction;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Keeps a shard copy responsive during a long script. It pauses the script periodically and serves
@@ -135,6 +136,10 @@ public final class ScriptScheduler {
 
   public void setRefused(Set<String> names) {
     scripts.setRefused(names);
+  }
+
+  public void setSuccessorCheck(BooleanSupplier check) {
+    scripts.setSuccessorCheck(check);
   }
 
   /** Returns the paused script's SHA or function name. */

@@ -59,6 +59,16 @@ public final class ScriptFailover implements Subsystem {
     this.control = control;
     this.replication = replication;
     control.onOverdueScript(this::refuse);
+    scripts.setSuccessorCheck(this::hasSuccessor);
+  }
+
+  /** Whether a voter has been connected during the script. No other replica can take over. */
+  private boolean hasSuccessor() {
+    return control
+        .control()
+        .shard()
+        .filter(shard -> replicaOffsets.keySet().stream().anyMatch(shard.voters()::contains))
+        .isPresent();
   }
 
   @Override

@@ -149,7 +149,7 @@ final class ScriptCalls {
     }
 
     if (spec.mayReplicate()) {
-      watch.beforeWrite(words.commandBytes(0));
+      watch.beforeWrite(words.commandBytes(0), run.host != null || port.keepsEffects());
     }
     if (spec.isWrite()) {
       run.hasWritten = true;
@@ -317,8 +317,14 @@ final class ScriptCalls {
         && !port.hasKeysOf(spec, words)) {
       return FOREIGN_KEY;
     }
-    // A script that has already written is never stopped halfway.
-    if (run.hasWritten || run.caller().session().kind() == ClientKind.MASTER) {
+    if (run.caller().session().kind() == ClientKind.MASTER) {
+      return null;
+    }
+    if (spec.has(CommandFlag.DENYOOM) && watch.checkStillFull(copy)) {
+      return Refusals.OUT_OF_MEMORY;
+    }
+    // Otherwise a script that has already written is never stopped halfway.
+    if (run.hasWritten) {
       return null;
     }
     Refusal refusal = refusalByCopy(spec);

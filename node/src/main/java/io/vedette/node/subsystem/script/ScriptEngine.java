@@ -23,6 +23,7 @@ import io.vedette.store.script.ScriptHeader;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -148,6 +149,11 @@ public final class ScriptEngine implements RunningScripts {
         names.isEmpty()
             ? ScriptGate.OPEN
             : new RefusedScripts(commands.table(), Set.copyOf(names)));
+  }
+
+  @Override
+  public void setSuccessorCheck(BooleanSupplier check) {
+    watch.setSuccessorCheck(check);
   }
 
   @Override

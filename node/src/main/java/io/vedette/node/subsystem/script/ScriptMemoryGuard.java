@@ -109,11 +109,15 @@ final class ScriptMemoryGuard {
     return uncheckedBytes >= CHECK_EVERY_BYTES;
   }
 
-  /** Like {@link #addReply}, for a write that is about to run. */
-  boolean addWrite(int bytes) {
+  /**
+   * Like {@link #addReply}, for a write that is about to run.
+   *
+   * @param isLogged whether the command stays in memory until the script ends
+   */
+  boolean addWrite(int bytes, boolean isLogged) {
     uncheckedBytes += bytes;
     // The buffer of the unreplicated commands grows by doubling.
-    loggedBytes += 2L * bytes;
+    loggedBytes += isLogged ? 2L * bytes : 0;
     long currentBytes = dataBytes.getAsLong();
     if (dataAtStartBytes == UNKNOWN) {
       dataAtStartBytes = currentBytes;

@@ -28,6 +28,9 @@ public interface ScriptPort {
       long nowMs,
       boolean replicates);
 
+  /** Whether the script's effects stay in memory, for replicas or the append-only file. */
+  boolean keepsEffects();
+
   /** Whether all keys that a command names belong to this shard and are unlocked. */
   boolean hasKeysOf(CommandSpec spec, CommandBatch batch);
 

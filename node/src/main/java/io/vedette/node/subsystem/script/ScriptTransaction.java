@@ -83,6 +83,11 @@ public final class ScriptTransaction implements ScriptPort {
   }
 
   @Override
+  public boolean keepsEffects() {
+    return stream.log().keepsWrites();
+  }
+
+  @Override
   public boolean hasKeysOf(CommandSpec spec, CommandBatch batch) {
     return guard.hasKeysOf(spec, batch, 0);
   }

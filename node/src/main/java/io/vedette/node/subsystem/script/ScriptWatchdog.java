@@ -1,6 +1,7 @@
 package io.vedette.node.subsystem.script;
 
 import io.vedette.lua.runtime.LuaHost;
+import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.transaction.isolation.SpeculativeExecution;
 import io.vedette.protocol.resp.ProxyCommands;
@@ -8,6 +9,7 @@ import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Runs periodically during a long script. It lets the shard serve other clients, detects when
  * {@code busy-reply-threshold} is exceeded, and aborts a script that is killed or exceeds {@code
  * script-timeout-ms}, and a library load that times out. It suspends a script that has written and
- * has used up its memory.
+ * has used up its memory, and kills it unless memory is freed or a replica takes over.
  */
 final class ScriptWatchdog implements LuaHost {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
@@ -35,8 +37,11 @@ final class ScriptWatchdog implements LuaHost {
    */
   private static final long CROSS_SHARD_INTERVAL_MS = 200;
 
-  /** How long a suspended script waits for memory to be freed before it is overdue. */
+  /** How long a suspended script waits for memory to be freed before it is overdue or killed. */
   private static final long MAX_SUSPENDED_MS = 2_000;
+
+  /** How long it waits if there is a replica, which the sentinels may be unable to promote. */
+  private static final long MAX_HANDOVER_MS = 30_000;
 
   private static final long LONG_RUN_MS = 2_000;
   private static final long LOADING_MS = 500;
@@ -47,6 +52,7 @@ final class ScriptWatchdog implements LuaHost {
   private final ShardClock clock;
   private final ScriptMemoryGuard memory;
   private Runnable onInterval = () -> {};
+  private BooleanSupplier hasSuccessor = () -> false;
   private long busyAfterMs;
   private long timeoutMs;
   private long startedMs;
@@ -59,6 +65,9 @@ final class ScriptWatchdog implements LuaHost {
 
   private long suspendedAtMs = NEVER;
   private boolean warned;
+
+  /** Whether the writes of a killed script may still fill the memory. */
+  private boolean isFull;
 
   /** The time that counts toward the limit, as of the last interval. */
   private long runMs;
@@ -79,6 +88,10 @@ final class ScriptWatchdog implements LuaHost {
 
   void onInterval(Runnable action) {
     onInterval = action;
+  }
+
+  void setSuccessorCheck(BooleanSupplier check) {
+    hasSuccessor = check;
   }
 
   void busyAfterMs(long thresholdMs) {
@@ -157,8 +170,8 @@ final class ScriptWatchdog implements LuaHost {
   }
 
   /** Called before the script runs a write or publishes a message of this size. */
-  void beforeWrite(int bytes) {
-    if (memory.addWrite(bytes)) {
+  void beforeWrite(int bytes, boolean isLogged) {
+    if (memory.addWrite(bytes, isLogged)) {
       checkMemory(bytes);
     }
   }
@@ -180,12 +193,32 @@ final class ScriptWatchdog implements LuaHost {
     LOG.warn("Suspending a script: {}", describeShortage());
     suspendedAtMs = clock.monotonicMs();
     try {
-      do {
+      while (true) {
         yieldAndCheckTime();
-      } while (!memory.checkFreed(neededBytes, clock.monotonicMs() - suspendedAtMs));
+        long waitedMs = clock.monotonicMs() - suspendedAtMs;
+        if (memory.checkFreed(neededBytes, waitedMs)) {
+          return;
+        }
+        if (waitedMs >= (hasSuccessor.getAsBoolean() ? MAX_HANDOVER_MS : MAX_SUSPENDED_MS)) {
+          isFull = true;
+          throw kill(
+              describeShortage(),
+              "ERR Script killed: not enough memory. Its writes remain. Write less in one script,"
+                  + " or raise maxmemory.");
+        }
+      }
     } finally {
       suspendedAtMs = NEVER;
     }
+  }
+
+  /**
+   * Returns whether the copy has lacked memory ever since a script was killed with its writes. No
+   * script may then add data, or each retry would take a further part of the heap.
+   */
+  boolean checkStillFull(CopyState copy) {
+    isFull = isFull && copy.lacksMemory();
+    return isFull;
   }
 
   /** Whether the script waits for memory. */
@@ -267,7 +300,9 @@ final class ScriptWatchdog implements LuaHost {
     return run.isRunning()
         && !isKillable()
         && (hasTimedOut()
-            || isSuspended() && clock.monotonicMs() - suspendedAtMs >= MAX_SUSPENDED_MS);
+            || isSuspended()
+                && clock.monotonicMs() - suspendedAtMs >= MAX_SUSPENDED_MS
+                && hasSuccessor.getAsBoolean());
   }
 
   /** Handles {@link ProxyCommands#CALLER}, unless the proxy's script has ended meanwhile. */

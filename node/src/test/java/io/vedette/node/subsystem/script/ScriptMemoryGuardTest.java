@@ -47,7 +47,7 @@ class ScriptMemoryGuardTest {
   /** Returns how many writes of 1 MiB pass, of at most 2,000. */
   private int write(Runnable effect) {
     int writes = 0;
-    while (writes < 2_000 && !(guard.addWrite(MIB) && guard.checkExceeded(MIB))) {
+    while (writes < 2_000 && !(guard.addWrite(MIB, true) && guard.checkExceeded(MIB))) {
       effect.run();
       writes++;
     }
@@ -74,7 +74,7 @@ class ScriptMemoryGuardTest {
 
   @Test
   void writtenBytesOutlastAPause() {
-    guard.addWrite(10);
+    guard.addWrite(10, true);
     dataBytes += MIB;
     Runnable resume = guard.suspend();
     guard.reset();
@@ -98,7 +98,7 @@ class ScriptMemoryGuardTest {
 
   @Test
   void oneWriteThatDoesNotFitIsStoppedBeforeItRuns() {
-    assertThat(guard.addWrite(400 * MIB)).isTrue();
+    assertThat(guard.addWrite(400 * MIB, true)).isTrue();
     assertThat(guard.checkExceeded(400L * MIB)).isTrue();
   }
 
@@ -116,9 +116,9 @@ class ScriptMemoryGuardTest {
 
   @Test
   void aSmallCommandThatStoresMuchCausesACheck() {
-    assertThat(guard.addWrite(30)).isFalse();
+    assertThat(guard.addWrite(30, true)).isFalse();
     dataBytes += 2 * MIB;
-    assertThat(guard.addWrite(30)).isTrue();
+    assertThat(guard.addWrite(30, true)).isTrue();
   }
 
   @Test

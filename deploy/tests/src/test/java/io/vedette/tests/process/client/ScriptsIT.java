@@ -173,10 +173,15 @@ class ScriptsIT {
       String hoard = "local t = {} while true do t[#t + 1] = redis.call('get', 'large') end";
       assertThat(running.call("EVAL", hoard, "0").text()).contains("not enough memory");
 
-      running.send("EVAL", ENDLESS_PUSH, "1", "list");
-      running.flush();
-      await().atMost(WAIT_TIMEOUT).until(() -> call(at, "GET", "k").text().startsWith("BUSY "));
-      assertThat(call(at, "SCRIPT", "KILL").text()).startsWith("UNKILLABLE ");
+      String overwrite =
+          "local v = string.rep('x', 1e5) for i = 1, 3e3 do redis.call('set', 'k', v) end return 1";
+      assertThat(running.call("EVAL", overwrite, "0")).isEqualTo(new Reply.Number(1));
+
+      assertThat(running.call("EVAL", ENDLESS_PUSH, "1", "list").text())
+          .startsWith("ERR Script killed: not enough memory. Its writes remain.");
+      String retry = "redis.call('del', 'k') " + ENDLESS_PUSH;
+      assertThat(running.call("EVAL", retry, "1", "list").text()).startsWith("OOM ");
+      assertThat(call(at, "DEL", "list")).isEqualTo(new Reply.Number(1));
     }
   }
 
