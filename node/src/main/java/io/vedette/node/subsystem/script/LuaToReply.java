@@ -77,7 +77,8 @@ final class LuaToReply {
     out = reply;
     resp3 = scriptProtocol == 3;
     one(value, SLOTS_BELOW);
-    while (!open.isEmpty()) {
+    // A few tables that contain each other can stand for billions of elements.
+    while (!open.isEmpty() && !out.isOverfull()) {
       Open top = open.getLast();
       switch (top.kind) {
         case ARRAY -> {
@@ -104,6 +105,7 @@ final class LuaToReply {
         }
       }
     }
+    open.clear();
     out = null;
   }
 

@@ -8,6 +8,8 @@ import io.vedette.protocol.rdb.Crc64;
 import io.vedette.protocol.rdb.FunctionPayload;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.runtime.memory.MemoryKind;
+import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.ProxySocket;
 import java.nio.ByteBuffer;
@@ -16,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -68,6 +71,20 @@ class ScriptEngineTest {
     send(client, "EVAL", "return redis.call('incr', 'x')", "0");
     assertThat(client.send("EXEC")).isEqualTo("*2 +OK :2");
     assertThat(rig.logged(0)).endsWith("*2 $4 incr $1 x *1 $4 EXEC").containsOnlyOnce("MULTI");
+  }
+
+  @Test
+  @Timeout(30)
+  void aReplyThatExceedsItsLimitIsNotConvertedToItsEnd() {
+    MemoryLedger ledger = MemoryLedger.ofProcess();
+    long heapBytes = ledger.budgets().heap().heapBytes();
+    ledger.add(MemoryKind.DATA, heapBytes);
+    try {
+      assertThat(eval("local t = {'x'} for i = 1, 34 do t = {t, t} end return t")).startsWith("-");
+      assertThat(eval("return {1, {2}}")).isEqualTo("*2 :1 *1 :2");
+    } finally {
+      ledger.add(MemoryKind.DATA, -heapBytes);
+    }
   }
 
   @Test
