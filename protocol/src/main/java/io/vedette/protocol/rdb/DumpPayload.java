@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 
 /**
@@ -120,7 +121,7 @@ public final class DumpPayload {
    */
   public static Object read(byte[] bytes, int offset, int length, IntFunction<RdbDecoder> decoders)
       throws RdbException {
-    return read(bytes, offset, length, decoders, _ -> {});
+    return read(bytes, offset, length, decoders, _ -> {}, _ -> {});
   }
 
   /**
@@ -128,6 +129,7 @@ public final class DumpPayload {
    *
    * @param decoders returns the decoder of a type; null if the type is not supported
    * @param skipped receives a description of each part of the value that is not kept
+   * @param beforeExpansion receives the size of each compressed string before it is allocated
    * @throws RdbException if the type or its encoding is not understood
    */
   public static Object read(
@@ -135,9 +137,11 @@ public final class DumpPayload {
       int offset,
       int length,
       IntFunction<RdbDecoder> decoders,
-      Consumer<String> skipped)
+      Consumer<String> skipped,
+      IntConsumer beforeExpansion)
       throws RdbException {
     RdbInput in = new RdbInput(bytes, offset, length - FOOTER_BYTES);
+    in.beforeExpansion(beforeExpansion);
     int version = version(bytes, offset, length);
     RdbDialect dialect = RdbDialect.of(version);
     try {

@@ -3,9 +3,9 @@ package io.vedette.protocol.rdb;
 import io.vedette.protocol.rdb.error.RdbException;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.IntConsumer;
 
 /** Encodes and decodes the payload of FUNCTION DUMP and FUNCTION RESTORE. */
 public final class FunctionPayload {
@@ -20,15 +20,22 @@ public final class FunctionPayload {
     return DumpPayload.withFooter(bytes.toByteArray(), RdbFormat.WRITTEN_VERSION);
   }
 
+  /** Returns the sources in a trusted payload. */
+  public static List<byte[]> read(byte[] bytes, int offset, int length) throws RdbException {
+    return read(bytes, offset, length, _ -> {});
+  }
+
   /**
    * The sources in an {@linkplain DumpPayload#isIntact intact} payload.
    *
+   * @param beforeExpansion receives the size of each compressed source before it is allocated
    * @throws RdbException if it holds anything else
    */
-  public static List<byte[]> read(byte[] bytes, int offset, int length) throws RdbException {
+  public static List<byte[]> read(byte[] bytes, int offset, int length, IntConsumer beforeExpansion)
+      throws RdbException {
     RdbInput in = new RdbInput(bytes, offset, length - DumpPayload.FOOTER_BYTES);
+    in.beforeExpansion(beforeExpansion);
     List<byte[]> sources = new ArrayList<>();
-    Slice source = new Slice();
     try {
       while (in.position() < in.limit()) {
         int type = in.byte1();
@@ -37,9 +44,7 @@ public final class FunctionPayload {
           throw new RdbException(
               DumpPayload.errorText("given type is not a function", reason, bytes, offset, length));
         }
-        in.string(source);
-        sources.add(
-            Arrays.copyOfRange(source.bytes(), source.offset(), source.offset() + source.length()));
+        sources.add(in.string());
       }
     } catch (RdbInput.Underflow e) {
       throw new RdbException("failed loading the given functions payload");

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntConsumer;
 
 /**
  * Buffers RDB input for incremental parsing. Each read returns a complete item, or records how many
@@ -33,6 +34,7 @@ public final class RdbInput {
   private int position;
   private int itemStart;
   private long neededBytes;
+  private IntConsumer beforeExpansion = _ -> {};
 
   /**
    * The parts of the current entry that are not kept. It is a set because an item is read again
@@ -50,6 +52,11 @@ public final class RdbInput {
     position = offset;
     itemStart = offset;
     limit = offset + length;
+  }
+
+  /** Reports the size of each compressed string before it is allocated. The action may throw. */
+  void beforeExpansion(IntConsumer action) {
+    beforeExpansion = action;
   }
 
   void append(byte[] source, int offset, int length) {
@@ -247,6 +254,7 @@ public final class RdbInput {
       throw new RdbException("Invalid LZF compressed string");
     }
     need(size);
+    beforeExpansion.accept(expandedSize);
     byte[] expanded = new byte[expandedSize];
     Lzf.expand(buffer, position, size, expanded);
     position += size;
@@ -264,6 +272,8 @@ public final class RdbInput {
   public byte[] string() throws RdbException, Underflow {
     Slice slice = new Slice();
     string(slice);
-    return Arrays.copyOfRange(slice.bytes, slice.offset, slice.offset + slice.length);
+    return slice.bytes == buffer
+        ? Arrays.copyOfRange(buffer, slice.offset, slice.offset + slice.length)
+        : slice.bytes;
   }
 }

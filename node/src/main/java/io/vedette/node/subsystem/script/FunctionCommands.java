@@ -14,6 +14,7 @@ import io.vedette.store.command.Commands;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
 import io.vedette.store.command.HelpText;
+import io.vedette.store.command.WorkingMemory;
 import io.vedette.store.script.ScriptHelp;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -198,7 +199,8 @@ final class FunctionCommands {
     }
     List<byte[]> sources;
     try {
-      sources = FunctionPayload.read(x.bytes(), x.offset(2), x.length(2));
+      sources =
+          FunctionPayload.read(x.bytes(), x.offset(2), x.length(2), new WorkingMemory(x)::add);
     } catch (RdbException e) {
       throw new CommandError("ERR " + e.getMessage());
     }

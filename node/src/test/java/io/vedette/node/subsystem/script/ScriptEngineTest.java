@@ -7,6 +7,7 @@ import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.protocol.rdb.Crc64;
 import io.vedette.protocol.rdb.FunctionPayload;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.runtime.memory.MemoryLedger;
@@ -16,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -82,6 +84,21 @@ class ScriptEngineTest {
     try {
       assertThat(eval("local t = {'x'} for i = 1, 34 do t = {t, t} end return t")).startsWith("-");
       assertThat(eval("return {1, {2}}")).isEqualTo("*2 :1 *1 :2");
+    } finally {
+      ledger.add(MemoryKind.DATA, -heapBytes);
+    }
+  }
+
+  @Test
+  void aCompressedLibraryCountsWithItsExpandedSize() {
+    MemoryLedger ledger = MemoryLedger.ofProcess();
+    long heapBytes = ledger.budgets().heap().heapBytes();
+    byte[] payload =
+        FunctionPayload.of(Collections.nCopies((int) (heapBytes / 10 / 60_000), new byte[60_000]));
+    ledger.add(MemoryKind.DATA, heapBytes);
+    try {
+      assertThat(send(client, "FUNCTION", "RESTORE", RespArrayBuilder.text(payload)))
+          .startsWith("-OOM not enough memory to execute");
     } finally {
       ledger.add(MemoryKind.DATA, -heapBytes);
     }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
+import io.vedette.protocol.rdb.DumpPayload;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.keys.KeyCommands;
@@ -72,6 +74,27 @@ class WorkingMemoryTest {
   void aLargeResultIsRefused(String command) {
     assertThat(redis.run(command).startsWith("-OOM not enough memory to execute")).isTrue();
     assertThat(redis.run("EXISTS target")).isEqualTo(":0");
+  }
+
+  @Test
+  void aCompressedPayloadCountsWithItsExpandedSize() {
+    int plainListType = 1;
+    byte[] element = new byte[MEMBER_BYTES];
+    long count = HEAP_BYTES / 10 / MEMBER_BYTES;
+    byte[] payload =
+        DumpPayload.of(
+            plainListType,
+            out -> {
+              out.length(count);
+              for (int i = 0; i < count; i++) {
+                out.writeString(element, 0, element.length);
+              }
+            });
+
+    assertThat(
+            redis.runArguments("RESTORE", "text", "0", RespArrayBuilder.text(payload), "REPLACE"))
+        .startsWith("-OOM not enough memory to execute");
+    assertThat(redis.run("STRLEN text")).isEqualTo(":11000");
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Effects;
 import io.vedette.store.command.Execution;
+import io.vedette.store.command.WorkingMemory;
 import io.vedette.store.event.EventClass;
 import io.vedette.store.keyspace.Database;
 import io.vedette.store.keyspace.DroppedData;
@@ -121,7 +122,8 @@ final class RestoreCommand {
               length,
               type ->
                   type == RdbFormat.TYPE_STRING ? RdbInput::string : decoders.of(type, x.limits()),
-              what -> x.keyspace().dropped().recordKey(what, x.db().index(), x.copy(KEY)));
+              what -> x.keyspace().dropped().recordKey(what, x.db().index(), x.copy(KEY)),
+              new WorkingMemory(x)::add);
       if (value instanceof Value collection && collection.isVoid()) {
         throw new CommandError(BAD_DATA);
       }
