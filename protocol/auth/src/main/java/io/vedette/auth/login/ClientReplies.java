@@ -12,6 +12,9 @@ import java.util.function.Consumer;
  * common, such as {@code LIST}, {@code KILL} and {@code SETNAME}.
  */
 public final class ClientReplies {
+  /** A connection keeps its names, and no memory limit counts them. */
+  private static final int MAX_NAME_BYTES = 16 * 1024;
+
   /** The subcommands that are answered here. */
   public static final List<String> NAMES =
       List.of(
@@ -129,6 +132,9 @@ public final class ClientReplies {
    * @param what describes the name in the error message
    */
   static String name(Request x, int argument, String what) {
+    if (x.batch().length(x.command(), argument) > MAX_NAME_BYTES) {
+      throw new ErrorReply("ERR " + what + " cannot be longer than " + MAX_NAME_BYTES + " bytes.");
+    }
     String name = x.latin1(argument);
     if (!name.chars().allMatch(c -> c >= '!' && c <= '~')) {
       throw new ErrorReply(

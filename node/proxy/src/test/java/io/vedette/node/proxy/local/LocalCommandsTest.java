@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.node.proxy.client.reply.InFlightWindow;
 import io.vedette.node.proxy.upstream.UpstreamConnection;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LocalCommandsTest {
   private final ProxyHarness proxy = new ProxyHarness();
@@ -16,6 +18,21 @@ class LocalCommandsTest {
     client.send("PING", "PING hi", "ECHO x", "CLIENT SETNAME me", "CLIENT GETNAME", "CLIENT ID");
     assertThat(client.replies()).isEqualTo("+PONG|$2|hi|$1|x|+OK|$2|me|:1");
     assertThat(proxy.links).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CLIENT SETNAME ",
+        "CLIENT SETINFO LIB-NAME ",
+        "CLIENT SETINFO LIB-VER ",
+        "HELLO 2 SETNAME "
+      })
+  void aNameHasAtMost16KiB(String command) {
+    client.send(command + "n".repeat(16_385));
+    assertThat(client.replies()).matches("-ERR .* cannot be longer than 16384 bytes.");
+    client.send(command + "n".repeat(16_384));
+    assertThat(client.replies()).doesNotStartWith("-");
   }
 
   @Test
