@@ -109,6 +109,9 @@ spec:
           resources:
             requests: {cpu: 250m, memory: 1Gi}
             limits: {memory: 1Gi}
+          # The process reads its memory limit only at its start. Remove this field before Kubernetes 1.27.
+          resizePolicy:
+            - {resourceName: memory, restartPolicy: RestartContainer}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

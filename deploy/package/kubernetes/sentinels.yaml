@@ -95,6 +95,9 @@ spec:
           resources:
             requests: {cpu: 250m, memory: 256Mi}
             limits: {memory: 256Mi}
+          # The process reads its memory limit only at its start. Remove this field before Kubernetes 1.27.
+          resizePolicy:
+            - {resourceName: memory, restartPolicy: RestartContainer}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -201,6 +201,11 @@ spec:
               exec: {command: [sleep, "3"]}
           {{- end }}
           resources: {{- toYaml $own.resources | nindent 12 }}
+          {{- if semverCompare ">=1.27.0-0" .root.Capabilities.KubeVersion.Version }}
+          # The process reads its memory limit only at its start.
+          resizePolicy:
+            - {resourceName: memory, restartPolicy: RestartContainer}
+          {{- end }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

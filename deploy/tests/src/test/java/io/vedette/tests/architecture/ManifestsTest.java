@@ -99,6 +99,18 @@ class ManifestsTest {
     assertThat(probes).isEqualTo(6);
   }
 
+  /** A process reads its memory limit only at its start. */
+  @Test
+  void containersRestartWhenTheirMemoryIsResized() throws IOException {
+    assertThat(kubernetes())
+        .filteredOn(document -> document.get("kind").getAsString().equals("StatefulSet"))
+        .flatMap(ManifestsTest::containers)
+        .hasSize(2)
+        .allSatisfy(container ->
+            assertThat(String.valueOf(container.get("resizePolicy")))
+                .contains("memory", "RestartContainer"));
+  }
+
   @Test
   void containersUseOnlyValidOptions() throws IOException {
     for (JsonObject document : kubernetes()) {

@@ -119,6 +119,15 @@ class ChartTest {
         .noneMatch(rest -> rest.matches("(?s).*(redis|vedette|jvm)_.*"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"1.26.0, 0", "1.27.0, 3"})
+  void containersRestartWhenTheirMemoryIsResized(String version, int containers) {
+    String yaml =
+        helm("template", "--kube-version", version, "--set", SECRETS + "proxies.count=1")
+            .ofSuccess();
+    assertThat(yaml.lines().filter(line -> line.contains("RestartContainer"))).hasSize(containers);
+  }
+
   private static JsonObject spec(String values, String kind, String name) {
     String yaml =
         helm("template", "--name-template=vedette", "--set", SECRETS + values).ofSuccess();
