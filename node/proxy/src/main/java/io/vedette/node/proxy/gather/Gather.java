@@ -6,8 +6,11 @@ import io.vedette.node.proxy.upstream.queue.PendingCommand;
 import io.vedette.node.proxy.upstream.queue.ReplyCollector;
 import io.vedette.node.proxy.upstream.queue.Requester;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.resp.RespArrayBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Merges the replies of several shards into one reply. If any shard returns an error, the client
@@ -15,6 +18,12 @@ import java.util.Arrays;
  * remains in flight.
  */
 abstract class Gather implements ReplyCollector {
+  private static final Logger LOG = LoggerFactory.getLogger("Proxy");
+
+  private static final byte[] FAILED =
+      "-ERR the command was executed, but the proxy could not merge its replies; see its log\r\n"
+          .getBytes(StandardCharsets.US_ASCII);
+
   private static final byte[] TOO_LARGE =
       "-ERR the command was executed, but its merged reply exceeds the proxy's free memory\r\n"
           .getBytes(StandardCharsets.US_ASCII);
@@ -29,6 +38,11 @@ abstract class Gather implements ReplyCollector {
   private Runnable again;
 
   private int handovers;
+
+  /** The number of parts of a write that its client expects to be atomic; otherwise 0. */
+  private int atomicParts;
+
+  private int executedParts;
 
   /**
    * @param place the command's position in its client's reply order
@@ -48,6 +62,11 @@ abstract class Gather implements ReplyCollector {
   final void setRestartAction(Runnable task) {
     again = task;
     handovers = core.shards().handovers();
+  }
+
+  /** Makes an error state that other shards have executed their parts. */
+  final void reportPartialWrite() {
+    atomicParts = missing;
   }
 
   final Requester client() {
@@ -70,14 +89,19 @@ abstract class Gather implements ReplyCollector {
   @Override
   public final void onPart(int index, byte[] bytes, int from, int to) {
     partBytes += to - from;
-    if (bytes[from] == '-' && !isMerged(bytes, from)) {
-      if (error == null) {
-        error = Arrays.copyOfRange(bytes, from, to);
+    executedParts += bytes[from] == '-' ? 0 : 1;
+    try {
+      if (bytes[from] == '-' && !isMerged(bytes, from)) {
+        if (error == null) {
+          error = Arrays.copyOfRange(bytes, from, to);
+        }
+      } else if (hasHeapToMerge()) {
+        merge(index, bytes, from, to);
+      } else if (error == null) {
+        error = TOO_LARGE;
       }
-    } else if (hasHeapToMerge()) {
-      merge(index, bytes, from, to);
-    } else if (error == null) {
-      error = TOO_LARGE;
+    } catch (RuntimeException | OutOfMemoryError e) {
+      error = logFailure(e);
     }
     if (--missing > 0) {
       return;
@@ -89,7 +113,7 @@ abstract class Gather implements ReplyCollector {
       return;
     }
     if (error != null) {
-      place.answer(error);
+      place.answer(atomicParts > 0 && executedParts > 0 ? describePartialWrite() : error);
       return;
     }
     if (tryRequestMore()) {
@@ -97,10 +121,28 @@ abstract class Gather implements ReplyCollector {
     }
     ReplyBuffer out = core.scratch();
     out.protocol(place.client().protocol());
-    out.reserve((int) partBytes);
-    finish(out);
+    try {
+      out.reserve((int) partBytes);
+      finish(out);
+    } catch (RuntimeException | OutOfMemoryError e) {
+      out.clear();
+      out.raw(logFailure(e));
+    }
     place.answer(out.bytes(), 0, out.size());
     out.clear();
+  }
+
+  /** Returns the error for the client. */
+  private static byte[] logFailure(Throwable cause) {
+    LOG.warn("Cannot merge the replies of the shards", cause);
+    return cause instanceof OutOfMemoryError ? TOO_LARGE : FAILED;
+  }
+
+  private byte[] describePartialWrite() {
+    return RespArrayBuilder.bytes(
+        RespArrayBuilder.text(error).stripTrailing()
+            + " The command was too large for a transaction, and was executed on "
+            + (executedParts + " of its " + atomicParts + " shards.\r\n"));
   }
 
   /** The merged reply is a second copy. Half of it fits into the heap that is kept for input. */
