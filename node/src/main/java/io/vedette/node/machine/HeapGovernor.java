@@ -148,16 +148,15 @@ public final class HeapGovernor {
     long survivorBytes = withSlack(sample.history.oldGenerationBytes());
     boolean isOverdue = last.isOverBudget() && nowMs - last.overBudgetSinceMs >= MAX_BUDGET_WAIT_MS;
     long maxObjectBytes =
-        usage.isCollectable()
-            ? allowedBytes(
-                Math.max(objectRoomBytes, survivorBytes), usage.objectBytes(), last.maxObjectBytes)
-            : Long.MAX_VALUE;
+        allowedBytes(
+            Math.max(objectRoomBytes, survivorBytes), usage.objectBytes(), last.maxObjectBytes);
     long maxValueBytes =
         allowedBytes(
             valueBytes + (isOverdue ? Math.max(unusedBytes, STEP_BYTES) : unusedBytes),
             valueBytes,
             last.maxValueBytes);
-    boolean isOverBudget = usage.objectBytes() > maxObjectBytes || valueBytes > maxValueBytes;
+    boolean isOverBudget =
+        usage.canShrink() && (usage.objectBytes() > maxObjectBytes || valueBytes > maxValueBytes);
     long overBudgetSinceMs = sinceMs(isOverBudget, last.overBudgetSinceMs, nowMs);
     boolean isNearLimit = freeBytes < LIMIT_MARGIN_BYTES;
     long nearLimitSinceMs = sinceMs(isNearLimit, last.nearLimitSinceMs, nowMs);
@@ -168,7 +167,7 @@ public final class HeapGovernor {
     }
     Urgency collection = Urgency.NONE;
     if (isOverBudget && nowMs - overBudgetSinceMs >= YOUNG_COLLECTION_MS
-        || wouldFillUp(sample.history, maxObjectBytes - usage.objectBytes())) {
+        || usage.canShrink() && wouldFillUp(sample.history, maxObjectBytes - usage.objectBytes())) {
       collection = Urgency.NOW;
     } else if (isNearLimit || hasIdleGarbage(sample) || needsMeasurement(sample)) {
       collection = Urgency.PERIODIC;

@@ -37,7 +37,6 @@ final class JvmHeap implements ManagedHeap {
   private static final long SOFT_MAX_STEP_BYTES = 24L << 20;
 
   private static final long INTERVAL_NS = 1_000_000_000;
-  private static final String ZGC = "ZGC";
 
   private final Runtime runtime = Runtime.getRuntime();
   private final Thread thread =
@@ -50,7 +49,7 @@ final class JvmHeap implements ManagedHeap {
   private volatile long allocationBytesPerSecond;
 
   private volatile double cpuShare;
-  private volatile boolean isCollectable = true;
+  private volatile boolean canShrink = true;
   private volatile boolean isCollectionRequested;
   private boolean isSubscribed;
   private long allocatedBytes;
@@ -82,7 +81,7 @@ final class JvmHeap implements ManagedHeap {
         otherBytes,
         allocationBytesPerSecond,
         cpuShare,
-        isCollectable);
+        canShrink);
   }
 
   @Override
@@ -137,10 +136,12 @@ final class JvmHeap implements ManagedHeap {
 
   /** Any other collector than ZGC would pause all clients. */
   private void collect() {
-    isCollectable =
+    boolean isZgc =
         ManagementFactory.getGarbageCollectorMXBeans().stream()
-            .allMatch(collector -> collector.getName().startsWith(ZGC));
-    if (isCollectable) {
+            .allMatch(collector -> collector.getName().startsWith("ZGC"));
+    long minHeapBytes = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getInit();
+    canShrink = isZgc && minHeapBytes < memory.budget().heapBytes() / 2;
+    if (isZgc) {
       System.gc();
     }
   }

@@ -10,7 +10,7 @@ public interface ManagedHeap {
    * @param inputBytes the commands that are arriving
    * @param otherBytes the resident memory beside the heap and those pages
    * @param cpuShare the recent CPU use in cores, without the collector and the compilers
-   * @param isCollectable whether the collector can free garbage while the program allocates nothing
+   * @param canShrink whether waiting for the collector can make the heap smaller
    */
   record Usage(
       long heapBytes,
@@ -20,7 +20,7 @@ public interface ManagedHeap {
       long otherBytes,
       long allocationBytesPerSecond,
       double cpuShare,
-      boolean isCollectable) {
+      boolean canShrink) {
     long processBytes() {
       return heapBytes + offHeapBytes + otherBytes;
     }

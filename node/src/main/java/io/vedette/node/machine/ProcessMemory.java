@@ -26,6 +26,7 @@ public final class ProcessMemory {
   private final GcHistory history = new GcHistory();
   private volatile HeapCapacity budget = HeapCapacity.OF_THIS_PROCESS;
   private volatile Verdict verdict = Verdict.INITIAL;
+  private volatile long sampledAtMs;
 
   /**
    * @param limitBytes the memory limit of the process; 0 for none
@@ -110,7 +111,7 @@ public final class ProcessMemory {
     if (heap == null) {
       return verdict;
     }
-    // The measurement takes the ledger's lock, whose holders call this method.
+    // The measurement is slow, and takes the ledger's lock.
     Verdict next = decide(heap.measure(isExact));
     if (next.collection() == HeapGovernor.Urgency.NOW) {
       heap.requestCollection();
@@ -120,6 +121,7 @@ public final class ProcessMemory {
 
   private synchronized Verdict decide(ManagedHeap.Usage usage) {
     long nowMs = clockMs.getAsLong();
+    sampledAtMs = nowMs;
     verdict =
         HeapGovernor.decide(
             new HeapGovernor.Sample(
@@ -136,6 +138,13 @@ public final class ProcessMemory {
     for (int ms = 0; limitBytes > 0 && ms < MAX_STALL_MS && update(true).mustStall(); ms++) {
       heap.requestCollection();
       LockSupport.parkNanos(1_000_000);
+    }
+  }
+
+  /** Like {@link #awaitRoom}, but cheap enough for every message. Reads produce garbage too. */
+  public void awaitRoomIfDue() {
+    if (limitBytes > 0 && clockMs.getAsLong() != sampledAtMs && update(false).mustStall()) {
+      awaitRoom();
     }
   }
 

@@ -40,7 +40,7 @@ public final class FakeHeap implements ManagedHeap {
     return measurements;
   }
 
-  int collections() {
+  public int collections() {
     return collections;
   }
 }

@@ -23,7 +23,7 @@ class HeapGovernorTest {
   private long other = 100;
   private long rate = 100;
   private double cpuShare = 1;
-  private boolean isCollectable = true;
+  private boolean canShrink = true;
   private long survived = 300;
   private long oldGeneration;
   private long fullGcMs;
@@ -50,7 +50,7 @@ class HeapGovernorTest {
                     other * MIB,
                     rate * MIB,
                     cpuShare,
-                    isCollectable),
+                    canShrink),
                 new GcHistory.Summary(
                     survived * MIB,
                     oldGeneration * MIB,
@@ -150,10 +150,11 @@ class HeapGovernorTest {
   }
 
   @Test
-  void writesDoNotWaitForACollectorThatNeedsThemToAllocate() {
-    isCollectable = false;
+  void writesDoNotWaitForAHeapThatCannotShrink() {
+    canShrink = false;
     writesAt(0, 100);
     assertThat(writesAt(0, 500)).isEqualTo(Writes.PROCEED);
+    assertThat(decide(400, 100, 300).writes()).isEqualTo(Writes.PROCEED);
   }
 
   @Test

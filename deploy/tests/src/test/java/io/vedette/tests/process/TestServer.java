@@ -33,12 +33,17 @@ public final class TestServer implements AutoCloseable {
 
   /** Starts it on a free port and waits for its first PONG. */
   public static TestServer start(String name, String... directives) {
+    return startWithJvmOptions("", name, directives);
+  }
+
+  public static TestServer startWithJvmOptions(String options, String name, String... directives) {
     // Long tests exercise both JIT tiers, and the classes of Lua scripts are verified, as in
     // production.
     Launcher launcher =
         Launcher.ofCheckout()
             .withJvmOptions(
-                "-XX:TieredStopAtLevel=4 -XX:+UnlockDiagnosticVMOptions -XX:+BytecodeVerificationRemote");
+                "-XX:TieredStopAtLevel=4 -XX:+UnlockDiagnosticVMOptions -XX:+BytecodeVerificationRemote "
+                    + options);
     return startIn(launcher, TestDirectory.of(name), directives);
   }
 

@@ -228,11 +228,13 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     return share.isExhausted() && share.hasLargeClientState();
   }
 
-  /** Counts the memory again if the last message has written much. */
+  /** Counts the memory again if the last message has written much, and keeps to the limit. */
   void afterMessage() {
     if (account.isOutdated()) {
       share.process().awaitRoom();
       updateShare();
+    } else {
+      share.process().awaitRoomIfDue();
     }
   }
 

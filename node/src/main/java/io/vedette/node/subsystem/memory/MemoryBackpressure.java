@@ -41,6 +41,7 @@ final class MemoryBackpressure {
   private long holdSinceMs = NEVER;
   private long heldMs;
   private boolean isRecheckScheduled;
+  private boolean isTurn;
 
   /**
    * @param recheck counts the memory again and calls {@link #update}
@@ -55,7 +56,13 @@ final class MemoryBackpressure {
             Recheck.class,
             _ -> {
               isRecheckScheduled = false;
+              // Only here can a turn begin, because only apply() resumes the writes.
+              isTurn =
+                  overBudgetSinceMs != NEVER
+                      && copy.clock().monotonicMs() - overBudgetSinceMs
+                          >= HeapGovernor.MAX_BUDGET_WAIT_MS;
               recheck.run();
+              isTurn = false;
               apply();
             });
   }
@@ -99,8 +106,6 @@ final class MemoryBackpressure {
   private boolean checkProcess(long nowMs) {
     HeapGovernor.Verdict verdict = share.process().update();
     // The budget is soft. A turn lasts until the next update, which is due after a megabyte.
-    boolean isTurn =
-        overBudgetSinceMs != NEVER && nowMs - overBudgetSinceMs >= HeapGovernor.MAX_BUDGET_WAIT_MS;
     overBudgetSinceMs =
         !verdict.isOverBudget() || isTurn
             ? NEVER

@@ -320,7 +320,7 @@ final class ScriptCalls {
     if (run.caller().session().kind() == ClientKind.MASTER) {
       return null;
     }
-    if (spec.has(CommandFlag.DENYOOM) && watch.checkStillFull(copy)) {
+    if (watch.checkStillFull(copy) && spec.has(CommandFlag.DENYOOM)) {
       return Refusals.OUT_OF_MEMORY;
     }
     // Otherwise a script that has already written is never stopped halfway.

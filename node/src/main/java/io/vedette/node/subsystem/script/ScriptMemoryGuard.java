@@ -159,7 +159,11 @@ final class ScriptMemoryGuard {
       hasCollectedWhileWaiting = true;
       heap.collectGarbage();
     }
-    return heap.usedBytes() + bytes <= limitBytes() && !checkDataExceeded(bytes);
+    return hasHeapFor(bytes) && !checkDataExceeded(bytes);
+  }
+
+  boolean hasHeapFor(long bytes) {
+    return heap.usedBytes() + bytes <= limitBytes();
   }
 
   long writtenBytes() {

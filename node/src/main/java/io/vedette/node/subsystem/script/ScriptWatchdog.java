@@ -5,6 +5,7 @@ import io.vedette.node.engine.admission.CopyState;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.transaction.isolation.SpeculativeExecution;
 import io.vedette.protocol.resp.ProxyCommands;
+import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryLedger;
 import io.vedette.store.command.ClientKind;
 import io.vedette.store.command.Session;
@@ -39,6 +40,9 @@ final class ScriptWatchdog implements LuaHost {
 
   /** How long a suspended script waits for memory to be freed before it is overdue or killed. */
   private static final long MAX_SUSPENDED_MS = 2_000;
+
+  /** The further wait if only the memory limit stops it, because a collected heap shrinks late. */
+  private static final long SHRINK_MS = 3_000;
 
   /** How long it waits if there is a replica, which the sentinels may be unable to promote. */
   private static final long MAX_HANDOVER_MS = 30_000;
@@ -199,7 +203,8 @@ final class ScriptWatchdog implements LuaHost {
         if (memory.checkFreed(neededBytes, waitedMs)) {
           return;
         }
-        if (waitedMs >= (hasSuccessor.getAsBoolean() ? MAX_HANDOVER_MS : MAX_SUSPENDED_MS)) {
+        long maxWaitMs = MAX_SUSPENDED_MS + (memory.hasHeapFor(neededBytes) ? SHRINK_MS : 0);
+        if (waitedMs >= (hasSuccessor.getAsBoolean() ? MAX_HANDOVER_MS : maxWaitMs)) {
           isFull = true;
           throw kill(
               describeShortage(),
@@ -213,12 +218,13 @@ final class ScriptWatchdog implements LuaHost {
   }
 
   /**
-   * Returns whether the copy has lacked memory ever since a script was killed with its writes. No
-   * script may then add data, or each retry would take a further part of the heap.
+   * Returns whether the copy has lacked memory ever since a script was killed with its writes, and
+   * the running script has written much. Each retry would otherwise take a further part of the
+   * heap.
    */
   boolean checkStillFull(CopyState copy) {
     isFull = isFull && copy.lacksMemory();
-    return isFull;
+    return isFull && memory.writtenBytes() > MemoryBudgets.SMALL_BYTES;
   }
 
   /** Whether the script waits for memory. */

@@ -101,13 +101,24 @@ class ProcessCapacityTest {
   }
 
   @Test
+  void theGarbageOfReadsStallsTheShardAtTheMemoryLimit() {
+    heap.willMeasure(250, 250, 0).willMeasure(250, 250, 0).willMeasure(250, 30, 0);
+    nowMs++;
+    rig.memory.afterMessage();
+    assertThat(process.verdict().mustStall()).isFalse();
+    assertThat(heap.collections()).isPositive();
+  }
+
+  @Test
   void aSlowCollectionHoldsWritesOnlyBriefly() {
     rig.tick();
     heap.willMeasure(100, 100, 0);
     for (int turn = 0; turn < 3; turn++) {
       rig.tick();
       assertThat(rig.memory.holdsWrites()).isTrue();
-      passMs(HeapGovernor.MAX_BUDGET_WAIT_MS);
+      rig.nowMs += HeapGovernor.MAX_BUDGET_WAIT_MS;
+      rig.memory.checkShortage();
+      rig.fireTimers();
       assertThat(rig.memory.holdsWrites()).isFalse();
       assertThat(client.send("SET k v")).isEqualTo("+OK");
     }

@@ -167,7 +167,7 @@ final class ControlPort {
     caller.pipeline().addLast(new ProtocolDetector());
   }
 
-  /** Closes the port. Off the event loop, it also waits until the address can be bound again. */
+  /** Starts to close the port. */
   void close() {
     if (port != null) {
       port.close();

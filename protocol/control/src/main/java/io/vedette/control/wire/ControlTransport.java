@@ -440,7 +440,7 @@ public final class ControlTransport implements AutoCloseable {
     return self.incarnation();
   }
 
-  /** Closes the port and all connections. */
+  /** Closes the port and all connections. Another thread waits until the address is free. */
   @Override
   public void close() {
     port.close();

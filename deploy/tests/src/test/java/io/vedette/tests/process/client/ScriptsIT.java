@@ -181,6 +181,8 @@ class ScriptsIT {
           .startsWith("ERR Script killed: not enough memory. Its writes remain.");
       String retry = "redis.call('del', 'k') " + ENDLESS_PUSH;
       assertThat(running.call("EVAL", retry, "1", "list").text()).startsWith("OOM ");
+      String move = "return redis.call('rpush', 'done', redis.call('lpop', 'list'))";
+      assertThat(running.call("EVAL", move, "0")).isEqualTo(new Reply.Number(1));
       assertThat(call(at, "DEL", "list")).isEqualTo(new Reply.Number(1));
     }
   }

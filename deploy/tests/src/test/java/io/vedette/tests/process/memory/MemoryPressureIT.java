@@ -17,7 +17,6 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -49,6 +48,9 @@ class MemoryPressureIT {
    */
   private static final Duration MAX_BYSTANDER_WAIT = Duration.ofSeconds(5);
 
+  /** Reads never wait for the budget, so only a memory limit bounds the garbage of large ones. */
+  private static final long LARGE_READ_BYTES = 64 * MB;
+
   private static final List<PressurePhase> PHASES =
       List.of(
           new PressurePhase("small strings", 1, KB, Type.STRING),
@@ -59,19 +61,6 @@ class MemoryPressureIT {
               "large elements", 50 * KB, 3 * MB, Type.LIST, Type.STREAM, Type.SET, Type.SORTED_SET),
           new PressurePhase("everything", 1, 3 * MB, Type.values()));
 
-  /** The cases of a topology share its processes, whose startup and JIT compilation are slow. */
-  private static PressureTarget target;
-
-  private static int targetShards;
-
-  @AfterAll
-  static void stopTarget() {
-    if (target != null) {
-      target.close();
-      target = null;
-    }
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {1, 8})
   void aFullCacheKeepsItsKeysAndServesEveryClient(int shards) throws Exception {
@@ -79,7 +68,7 @@ class MemoryPressureIT {
     // The limit gives the proxy the heap that it has in the Helm chart.
     try (PressureTarget cache =
             shards == 1
-                ? PressureTarget.server(name, 96 * MB)
+                ? PressureTarget.server(name, 96 * MB, "")
                 : PressureTarget.cluster(name, shards, 96 * MB, "-XX:MaxRAM=512m");
         RespClient client = Servers.connect(cache.address());
         RespClient bystander = Servers.connect(cache.address())) {
@@ -134,34 +123,36 @@ class MemoryPressureIT {
 
   @Tag("release")
   @ParameterizedTest
-  @CsvSource({"1, allkeys-lru", "1, noeviction", "8, allkeys-lru", "8, noeviction"})
-  void staysWithinItsMemory(int shards, String policy) throws IOException {
-    if (target == null || shards != targetShards) {
-      stopTarget();
-      String name = "pressure-" + shards + "-" + policy;
-      target =
-          shards == 1
-              ? PressureTarget.server(name, 64 * MB)
-
-              // The C2 compiler's memory counts toward the size of a process.
-              : PressureTarget.cluster(name, shards, 96 * MB, "-XX:TieredStopAtLevel=4");
-      targetShards = shards;
-    }
-    try {
+  @CsvSource({
+    "1, allkeys-lru, true",
+    "1, noeviction, true",
+    "8, allkeys-lru, true",
+    "8, noeviction, true",
+    "1, allkeys-lru, false"
+  })
+  void staysWithinItsMemory(int shards, String policy, boolean isLimited) throws IOException {
+    String name = "pressure-" + shards + "-" + policy + (isLimited ? "" : "-unlimited");
+    long maxMemoryBytes = (shards == 1 ? 64 : 96) * MB;
+    long plannedBytes = plannedBytes(maxMemoryBytes, shards);
+    String limit = isLimited ? "-XX:MaxRAM=" + plannedBytes : "";
+    try (PressureTarget target =
+        shards == 1
+            ? PressureTarget.server(name, maxMemoryBytes, limit)
+            // The C2 compiler's memory counts toward the size of a process.
+            : PressureTarget.cluster(
+                name, shards, maxMemoryBytes, "-XX:TieredStopAtLevel=4 " + limit)) {
       target.reset(policy);
-      check(policy);
-    } catch (IOException | RuntimeException | AssertionError e) {
-      stopTarget();
-      throw e;
+      check(target, policy, plannedBytes + (isLimited ? 0 : LARGE_READ_BYTES));
     }
   }
 
   /** Returns the upper end of the "plan for" column in the Memory section of CONFIGURATION.md. */
-  private static long plannedBytes(long maxMemoryBytes) {
-    return maxMemoryBytes / 8 * 9 + 128L * MB + 200L * MB + 2L * MB * targetShards;
+  private static long plannedBytes(long maxMemoryBytes, int shards) {
+    return maxMemoryBytes / 8 * 9 + 128L * MB + 200L * MB + 2L * MB * shards;
   }
 
-  private static void check(String policy) throws IOException {
+  private static void check(PressureTarget target, String policy, long plannedBytes)
+      throws IOException {
     long seed = Seeds.one();
     Random random = new Random(seed);
     PressureRun run = new PressureRun(target, !policy.equals("noeviction"));
@@ -176,7 +167,6 @@ class MemoryPressureIT {
     }
     List<String> problems = new ArrayList<>(run.problems());
     problems.addAll(target.problemsInLogs());
-    long plannedBytes = plannedBytes(target.maxMemoryBytes());
     run.peakPssBytes()
         .forEach((name, bytes) -> {
           String text =

@@ -43,14 +43,15 @@ record PressureTarget(
   /** A process. Only those that hold data are subject to {@code maxmemory}. */
   record Member(String name, ProcessId id, Path log, boolean holdsData) {}
 
-  static PressureTarget server(String name, long maxMemoryBytes) {
+  static PressureTarget server(String name, long maxMemoryBytes, String jvmOptions) {
     String[] directives = {
       "--maxmemory", Long.toString(maxMemoryBytes), "--appendonly", "yes", "--save", ""
     };
-    TestServer master = TestServer.start(name + "-master", directives);
+    TestServer master = TestServer.startWithJvmOptions(jvmOptions, name + "-master", directives);
     try {
       TestServer replica =
-          TestServer.start(
+          TestServer.startWithJvmOptions(
+              jvmOptions,
               name + "-replica",
               Stream.concat(
                       Stream.of(directives),
