@@ -15,6 +15,7 @@ import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.layout.Bytes;
 import io.vedette.store.keyspace.table.Entry;
 import io.vedette.store.keyspace.table.ValueKind;
+import io.vedette.store.keyspace.value.MemberCollection;
 import io.vedette.store.keyspace.value.PackedLimits;
 import io.vedette.store.keyspace.value.Value;
 import io.vedette.store.keyspace.value.ValueType;
@@ -289,6 +290,26 @@ public final class Execution {
    */
   public <V extends Value> V findForWrite(int argument, ValueKind<V> kind) {
     return typed(db().findForWrite(bytes(), offset(argument), length(argument)), kind);
+  }
+
+  /** Like {@link #find}, but the view is valid only until the next access to the database. */
+  public <V extends Value> V findInBuffer(int argument, ValueKind<V> kind) {
+    return typed(db().findInBuffer(bytes(), offset(argument), length(argument)), kind);
+  }
+
+  /**
+   * Like {@link #findForWrite}, but a packed value is read and edited in shared buffers. The next
+   * access to the database must put it back.
+   */
+  public <V extends MemberCollection> V findForWriteInBuffer(int argument, ValueKind<V> kind) {
+    V found = typed(db().findForWriteInBuffer(bytes(), offset(argument), length(argument)), kind);
+    return found == null ? null : editedInBuffers(found);
+  }
+
+  /** Lets a new value be edited like one from {@link #findForWriteInBuffer}, and returns it. */
+  public <V extends MemberCollection> V editedInBuffers(V value) {
+    value.editIn(db().buffers());
+    return value;
   }
 
   /**

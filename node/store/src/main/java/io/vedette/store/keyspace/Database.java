@@ -2,6 +2,7 @@ package io.vedette.store.keyspace;
 
 import io.vedette.offheap.PagedBytes;
 import io.vedette.protocol.resp.Decimal;
+import io.vedette.store.keyspace.layout.ArraySource;
 import io.vedette.store.keyspace.table.AccessClock;
 import io.vedette.store.keyspace.table.Entry;
 import io.vedette.store.keyspace.table.EntryTable;
@@ -172,11 +173,16 @@ public final class Database {
   }
 
   /**
-   * Like {@link #findForWrite}, but allocates nothing. Any call but {@link #changed} invalidates
-   * the entry.
+   * Like {@link #findForWrite}, but allocates nothing. Any call but {@link #changed} or {@link
+   * #putBack} invalidates the entry.
    */
   public Object findForWriteInBuffer(byte[] key, int offset, int length) {
     return lookUp(key, offset, length, WRITE | RECORD_ACCESS | IN_BUFFER);
+  }
+
+  /** Returns the buffers of {@link #findInBuffer}. Any call but {@link #putBack} can reuse them. */
+  public ArraySource buffers() {
+    return table.slabs;
   }
 
   private Object lookUp(byte[] key, int offset, int length, int options) {

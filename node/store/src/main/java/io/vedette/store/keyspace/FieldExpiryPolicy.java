@@ -4,7 +4,6 @@ import io.vedette.store.keyspace.table.Entry;
 import io.vedette.store.keyspace.table.ObjectEntry;
 import io.vedette.store.keyspace.table.PackedEntry;
 import io.vedette.store.keyspace.table.Segment;
-import io.vedette.store.keyspace.value.PackedForm;
 import io.vedette.store.keyspace.value.PartlyExpiring;
 import io.vedette.store.type.packed.ExpiringListpack;
 import io.vedette.store.type.packed.PackedList;
@@ -111,7 +110,7 @@ final class FieldExpiryPolicy {
     byte[] rest = ExpiringListpack.deleteFirst(entry, base, fields);
     if (ExpiringListpack.earliestMs(rest, base) == Long.MAX_VALUE) {
       rest = ExpiringListpack.toPairs(rest, base);
-      PackedEntry.setForm(rest, PackedForm.HASH);
+      PackedEntry.setForm(rest, PackedEntry.form(rest).withoutExpiringFields());
     }
     return rest;
   }

@@ -58,12 +58,12 @@ public final class Types {
       return object.value();
     }
     byte[] packed = (byte[]) entry;
-    return switch (PackedEntry.form(packed)) {
-      case HASH, EXPIRING_HASH -> HashValue.KIND.of(packed);
-      case SET, INTEGER_SET -> SetValue.KIND.of(packed);
+    return switch (PackedEntry.form(packed).type()) {
+      case HASH -> HashValue.KIND.of(packed);
+      case SET -> SetValue.KIND.of(packed);
       case LIST -> ListValue.KIND.of(packed);
-      case SORTED_SET -> ZSetValue.KIND.of(packed);
-      case STRING ->
+      case ZSET -> ZSetValue.KIND.of(packed);
+      default ->
           throw new IllegalArgumentException("not a collection: " + PackedEntry.form(packed));
     };
   }

@@ -25,8 +25,7 @@ public final class PackedEntry {
   private static final int HAS_EXPIRY = 1;
   private static final int IS_INTEGER = 2;
   private static final int FORM_SHIFT = 2;
-  private static final int FORM_MASK = 7 << FORM_SHIFT;
-  private static final int EXPIRING_HASH = PackedForm.EXPIRING_HASH.ordinal() << FORM_SHIFT;
+  private static final int FORM_MASK = 15 << FORM_SHIFT;
   private static final int HEADER_BYTES = 4;
   private static final int EXPIRY_BYTES = 8;
 
@@ -95,7 +94,11 @@ public final class PackedEntry {
   }
 
   public static PackedForm form(byte[] entry) {
-    return PackedForm.of((entry[0] & FORM_MASK) >>> FORM_SHIFT);
+    return form(entry, 0);
+  }
+
+  private static PackedForm form(byte[] bytes, int start) {
+    return PackedForm.of((bytes[start] & FORM_MASK) >>> FORM_SHIFT);
   }
 
   public static void setForm(byte[] entry, PackedForm form) {
@@ -223,7 +226,7 @@ public final class PackedEntry {
 
   /** Returns the earliest expiry of a hash field, or {@link Entry#NO_EXPIRY}. */
   static long earliestFieldExpiryMs(byte[] bytes, int start) {
-    return (bytes[start] & FORM_MASK) == EXPIRING_HASH
+    return form(bytes, start).hasExpiringFields()
         ? ExpiringListpack.earliestMs(bytes, keyOffset(bytes, start) + keyLength(bytes, start))
         : Entry.NO_EXPIRY;
   }

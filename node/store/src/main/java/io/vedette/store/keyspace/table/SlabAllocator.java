@@ -1,5 +1,6 @@
 package io.vedette.store.keyspace.table;
 
+import io.vedette.store.keyspace.layout.ArraySource;
 import io.vedette.store.keyspace.layout.HeapLayout;
 
 /**
@@ -10,7 +11,7 @@ import io.vedette.store.keyspace.layout.HeapLayout;
  * <p>An address holds an entry's length and its cell. It is never zero in its length bits, and only
  * the entry's slot keeps it. Commands get copies, so they cannot hold an outdated address.
  */
-public final class SlabAllocator {
+public final class SlabAllocator implements ArraySource {
   /**
    * The longest entry in a slab: a 1 kB value plus its key. Copying a longer one costs more than
    * letting the garbage collector trace it.
@@ -102,7 +103,8 @@ public final class SlabAllocator {
    * Returns an array of this length with any content. The array is shared between calls if a slab
    * would copy it, and new otherwise.
    */
-  byte[] buffer(int length) {
+  @Override
+  public byte[] buffer(int length) {
     if (length > MAX_ENTRY_BYTES) {
       return new byte[length];
     }

@@ -21,7 +21,7 @@ public abstract class PackableValue implements Value {
     this.from = from;
   }
 
-  /** Creates a value in the large encoding. */
+  /** Creates a value that is not packed. */
   protected PackableValue() {
     this(null, 0);
   }
@@ -40,7 +40,7 @@ public abstract class PackableValue implements Value {
     return from;
   }
 
-  /** Returns the encoding of a packed value. */
+  /** Returns the type, the reported encoding and, for a packed value, the layout. */
   public abstract PackedForm form();
 
   /** Adopts the array that an edit of the packed value returned. */
@@ -48,13 +48,10 @@ public abstract class PackableValue implements Value {
     bytes = array;
   }
 
-  /** Marks the value as converted to the large encoding. */
+  /** Marks the value as no longer packed. */
   protected final void unpacked() {
     bytes = null;
   }
-
-  /** Returns the {@code OBJECT ENCODING} of a large value. */
-  protected abstract String largeEncoding();
 
   /** Estimates the heap usage of a large value, without traversing it. */
   protected abstract long largeMemoryBytes();
@@ -65,8 +62,8 @@ public abstract class PackableValue implements Value {
   }
 
   @Override
-  public final String encoding() {
-    return isPacked() ? form().encoding() : largeEncoding();
+  public String encoding() {
+    return form().encoding();
   }
 
   @Override

@@ -35,8 +35,8 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
   }
 
   /** Creates a view of an {@link ExpiringListpack}. */
-  ExpiringHash(byte[] bytes, int from) {
-    super(bytes, from);
+  ExpiringHash(PackedForm form, byte[] bytes, int from) {
+    super(form, bytes, from);
   }
 
   /** Converts a hash to an expiring one, which replaces it. */
@@ -45,7 +45,8 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
       return expiring;
     }
     if (hash.isPacked()) {
-      return new ExpiringHash(ExpiringListpack.fromPairs(hash.bytes(), hash.from()), hash.from());
+      byte[] triplets = ExpiringListpack.fromPairs(hash.bytes(), hash.from());
+      return new ExpiringHash(hash.form().withExpiringFields(), triplets, hash.from());
     }
     return new ExpiringHash(hash, new FieldTimes());
   }
@@ -63,7 +64,7 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
   }
 
   @Override
-  void unpack() {
+  protected void buildTable(long expectedFields) {
     times = new FieldTimes();
     PackedText field = new PackedText();
     for (int at = PackedList.first(bytes(), from());
@@ -75,7 +76,7 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
         times.put(field.bytes(), field.offset(), field.length(), atMs);
       }
     }
-    super.unpack();
+    super.buildTable(expectedFields);
   }
 
   @Override
@@ -112,6 +113,7 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
   void expireAt(byte[] field, int offset, int length, long atMs) {
     if (isPacked()) {
       edited(ExpiringListpack.setExpiry(bytes(), from(), findPacked(field, offset, length), atMs));
+      unpackIfOversized();
     } else {
       times.put(field, offset, length, atMs);
     }
@@ -206,18 +208,14 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
   public HashValue settled() {
     if (isPacked()) {
       return earliestExpiryMs() == Long.MAX_VALUE
-          ? new HashValue(ExpiringListpack.toPairs(bytes(), from()), from())
+          ? new HashValue(
+              form().withoutExpiringFields(), ExpiringListpack.toPairs(bytes(), from()), from())
           : this;
     }
     return times.fields() == 0 ? new HashValue(table()) : this;
   }
 
   // ---- as a value
-
-  @Override
-  public PackedForm form() {
-    return PackedForm.EXPIRING_HASH;
-  }
 
   @Override
   protected long largeMemoryBytes() {
@@ -227,7 +225,7 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
   @Override
   public ExpiringHash copy() {
     return isPacked()
-        ? new ExpiringHash(Arrays.copyOfRange(bytes(), from(), bytes().length), 0)
+        ? new ExpiringHash(form(), Arrays.copyOfRange(bytes(), from(), bytes().length), 0)
         : new ExpiringHash(super.copy(), times.copy());
   }
 

@@ -76,9 +76,7 @@ final class FieldGetSetCommands {
       return;
     }
     int end = options.firstField() + 2 * options.fields();
-    for (int i = options.firstField(); i < end; i++) {
-      hash.unpackFor(x.limits(), x.length(i));
-    }
+    hash.expectPairs(x, options.firstField(), end);
     boolean keeps = options.expiry() == FieldOptions.Expiry.KEEPTTL;
     for (int i = options.firstField(); i < end; i += 2) {
       set(x, hash, i, keeps);

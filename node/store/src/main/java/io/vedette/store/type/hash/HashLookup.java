@@ -16,7 +16,7 @@ final class HashLookup {
 
   /** Returns a hash for reading the fields that the command names; null if the key is missing. */
   static HashValue namedFields(Execution x) {
-    HashValue hash = x.find(KEY, HashValue.KIND);
+    HashValue hash = x.findInBuffer(KEY, HashValue.KIND);
     ExpiringHash due = ifDue(x, hash);
     if (due == null) {
       return hash;
@@ -67,7 +67,7 @@ final class HashLookup {
    * includes some of them, as in Redis.
    */
   static long length(Execution x) {
-    HashValue hash = x.find(KEY, HashValue.KIND);
+    HashValue hash = x.findInBuffer(KEY, HashValue.KIND);
     ExpiringHash due = ifDue(x, hash);
     long expired = due == null ? 0 : due.expiredCount(x.keyspace().nowMs());
     return hash == null ? 0 : hash.elements() - expired;
@@ -75,7 +75,7 @@ final class HashLookup {
 
   /** Returns a hash for changing the fields that the command names; null if the key is missing. */
   static HashValue forWrite(Execution x) {
-    HashValue hash = x.findForWrite(KEY, HashValue.KIND);
+    HashValue hash = x.findForWriteInBuffer(KEY, HashValue.KIND);
     ExpiringHash due = ifDue(x, hash);
     if (due == null) {
       return hash;
@@ -97,7 +97,7 @@ final class HashLookup {
   /** Like {@link #forWrite}, but returns a new hash, not stored yet, if the key is missing. */
   static HashValue forWriteOrNew(Execution x) {
     HashValue hash = forWrite(x);
-    return hash != null ? hash : new HashValue();
+    return hash != null ? hash : x.editedInBuffers(new HashValue());
   }
 
   /** Returns the hash if it may contain expired fields; otherwise null. */

@@ -15,6 +15,7 @@ import io.vedette.protocol.rdb.packed.Zipmap;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.keyspace.layout.SplitBytes;
 import io.vedette.store.keyspace.value.FrozenValue;
+import io.vedette.store.keyspace.value.PackedForm;
 import io.vedette.store.keyspace.value.PackedLimits;
 import io.vedette.store.type.packed.ExpiringListpack;
 import io.vedette.store.type.packed.PackedList;
@@ -26,7 +27,7 @@ import java.util.Arrays;
 
 /** Reads and writes the RDB encodings of hashes. It also reads those of older Redis versions. */
 public final class HashRdb {
-  private static final int PAIRS = 4;
+  static final int PAIRS = 4;
   private static final int ZIPMAP = 9;
   private static final int ZIPLIST = 13;
   static final int LISTPACK = 16;
@@ -179,7 +180,7 @@ public final class HashRdb {
         left = in.length();
         hash = new HashValue();
         if (left > limits.hashMaxListpackEntries) {
-          hash.unpack();
+          hash.convert(0);
         }
         in.mark();
       }
@@ -214,10 +215,14 @@ public final class HashRdb {
       throws RdbException, RdbInput.Underflow {
     byte[] bytes = in.string();
     requireEven(Listpack.read(bytes, 0, bytes.length, PackedVisitor.NONE));
-    HashValue hash = new HashValue(bytes, 0);
-    if (hash.elements() > limits.hashMaxListpackEntries) {
-      long fields = hash.elements();
-      hash.unpack();
+    HashValue hash = new HashValue(PackedForm.HASH, bytes, 0);
+    long fields = hash.elements();
+    if (fields > limits.hashMaxListpackEntries) {
+      hash.convert(fields);
+      if (hash.isPacked()) {
+        // Only adding the fields one by one detects duplicates in a listpack.
+        return collect(bytes, 0, bytes.length, limits, Listpack::read);
+      }
       if (hash.elements() != fields) {
         throw new RdbException("Duplicate hash fields detected");
       }
@@ -241,8 +246,14 @@ public final class HashRdb {
       throws RdbException, RdbInput.Underflow {
     Slice slice = new Slice();
     in.string(slice);
+    return collect(slice.bytes(), slice.offset(), slice.length(), limits, form);
+  }
+
+  private static Object collect(
+      byte[] bytes, int offset, int length, PackedLimits limits, FlatForm form)
+      throws RdbException {
     Collector collector = new Collector(limits);
-    form.read(slice.bytes(), slice.offset(), slice.length(), collector);
+    form.read(bytes, offset, length, collector);
     requireEven(collector.seen);
     return collector.hash;
   }

@@ -1,16 +1,18 @@
 package io.vedette.store.type.hash;
 
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.command.Execution;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.layout.SplitBytes;
 import io.vedette.store.keyspace.table.ValueKind;
 import io.vedette.store.keyspace.value.EntryDigest;
 import io.vedette.store.keyspace.value.FrozenBytes;
 import io.vedette.store.keyspace.value.FrozenValue;
-import io.vedette.store.keyspace.value.PackableValue;
+import io.vedette.store.keyspace.value.MemberCollection;
 import io.vedette.store.keyspace.value.PackedForm;
 import io.vedette.store.keyspace.value.PackedLimits;
 import io.vedette.store.keyspace.value.ValueType;
+import io.vedette.store.type.packed.FrozenElements;
 import io.vedette.store.type.packed.PackedList;
 import io.vedette.store.type.packed.PackedText;
 import io.vedette.store.type.table.MemberLayout;
@@ -23,13 +25,15 @@ import java.util.random.RandomGenerator;
  * A hash value. While packed, it is a listpack of alternating fields and values in insertion order.
  * When large, it is a hash table, in which a large value is the attachment of its entry.
  */
-public sealed class HashValue extends PackableValue permits ExpiringHash {
+public sealed class HashValue extends MemberCollection permits ExpiringHash {
   public static final ValueKind<HashValue> KIND =
       new ValueKind<>(
           ValueType.HASH,
           HashValue.class,
           (form, entry, from) ->
-              form == PackedForm.HASH ? new HashValue(entry, from) : new ExpiringHash(entry, from),
+              form.hasExpiringFields()
+                  ? new ExpiringHash(form, entry, from)
+                  : new HashValue(form, entry, from),
           HashValue::new);
 
   private static final int OBJECT_BYTES = 32;
@@ -49,16 +53,17 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
   }
 
   HashValue() {
-    this(PackedList.empty(), 0);
+    this(PackedForm.HASH, PackedList.empty(), 0);
   }
 
   /** A packed hash: a listpack of fields and values. */
-  HashValue(byte[] bytes, int from) {
-    super(bytes, from);
+  HashValue(PackedForm form, byte[] bytes, int from) {
+    super(form, bytes, from);
   }
 
   /** A large hash. */
   HashValue(MemberTable table) {
+    super(PackedForm.HASH);
     this.table = table;
   }
 
@@ -185,9 +190,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
       byte[] value,
       int valueOffset,
       int valueLength) {
-    if (isPacked() && !staysPacked(limits, length, valueLength)) {
-      unpack();
-    }
+    expect(limits, 1, Math.max(length, valueLength), (long) length + valueLength);
     if (!isPacked()) {
       boolean exists = table.tryLocate(field, offset, length);
       if (SplitBytes.isLarge(valueLength)) {
@@ -205,38 +208,47 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     edited(
         isNew
             ? PackedList.append(
-                bytes(), from(), field, offset, length, value, valueOffset, valueLength)
-            : PackedList.replace(bytes(), from(), at, value, valueOffset, valueLength));
+                arrays(), bytes(), from(), field, offset, length, value, valueOffset, valueLength)
+            : PackedList.replace(arrays(), bytes(), from(), at, value, valueOffset, valueLength));
     if (isNew) {
       onPairAppended();
     }
     // The limit may have become lower since the hash was packed.
     if (elements() > limits.hashMaxListpackEntries) {
-      unpack();
+      convert(0);
     }
+    unpackIfOversized();
     return isNew;
   }
 
-  private boolean staysPacked(PackedLimits limits, int length, int valueLength) {
-    return length <= limits.hashMaxListpackValue
-        && valueLength <= limits.hashMaxListpackValue
-        && (long) bytes().length + length + valueLength < PackedList.MAX_BYTES;
-  }
-
-  /** Converts to a hash table if the argument is too long for a listpack. */
-  void unpackFor(PackedLimits limits, int argumentLength) {
-    if (isPacked() && argumentLength > limits.hashMaxListpackValue) {
-      unpack();
+  /**
+   * Chooses the encoding and the storage before a command sets the pairs in a range of arguments.
+   */
+  void expectPairs(Execution x, int first, int end) {
+    int longest = 0;
+    long textBytes = 0;
+    for (int i = first; i < end; i++) {
+      longest = Math.max(longest, x.length(i));
+      textBytes += x.length(i);
     }
+    expect(x.limits(), (end - first) / 2, longest, textBytes);
   }
 
-  /** Converts the listpack to a hash table. */
-  void unpack() {
-    MemberTable made = MemberTable.withSlabs(MemberLayout.BEFORE_VALUE, elements());
+  private void expect(PackedLimits limits, int fields, int longest, long textBytes) {
+    if (!isConverted()
+        && (longest > limits.hashMaxListpackValue
+            || bytes().length + textBytes >= PackedList.MAX_BYTES)) {
+      convert(fields);
+    }
+    unpackIfOversized(fields, textBytes);
+  }
+
+  @Override
+  protected void buildTable(long expectedFields) {
+    MemberTable made = MemberTable.withSlabs(MemberLayout.BEFORE_VALUE, expectedFields);
     forEach((field, at, length, value, valueAt, valueLength) ->
         made.put(MemberLayout.beforeValue(field, at, length, value, valueAt, valueLength)));
     table = made;
-    unpacked();
   }
 
   /** Removes a field; returns whether it existed. */
@@ -248,7 +260,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
     if (at == PackedList.NONE) {
       return false;
     }
-    edited(PackedList.delete(bytes(), from(), at, elementsPerField()));
+    edited(PackedList.delete(arrays(), bytes(), from(), at, elementsPerField()));
     return true;
   }
 
@@ -324,16 +336,6 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
   // ---- as a value
 
   @Override
-  public PackedForm form() {
-    return PackedForm.HASH;
-  }
-
-  @Override
-  protected String largeEncoding() {
-    return "hashtable";
-  }
-
-  @Override
   public long elements() {
     return isPacked() ? PackedList.count(bytes(), from()) / elementsPerField() : table.size();
   }
@@ -351,7 +353,7 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
   @Override
   public HashValue copy() {
     return isPacked()
-        ? new HashValue(Arrays.copyOfRange(bytes(), from(), bytes().length), 0)
+        ? new HashValue(form(), Arrays.copyOfRange(bytes(), from(), bytes().length), 0)
         : new HashValue(table.copy());
   }
 
@@ -372,7 +374,12 @@ public sealed class HashValue extends PackableValue permits ExpiringHash {
 
   @Override
   public FrozenValue freeze() {
-    return isPacked() ? new FrozenBytes(HashRdb.LISTPACK, bytes(), from()) : HashRdb.freeze(table);
+    if (!isPacked()) {
+      return HashRdb.freeze(table);
+    }
+    return isConverted()
+        ? new FrozenElements(HashRdb.PAIRS, elements(), bytes(), from())
+        : new FrozenBytes(HashRdb.LISTPACK, bytes(), from());
   }
 
   /** Receives copies of a hash's fields. */

@@ -4,7 +4,6 @@ import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Commands;
 import io.vedette.store.command.Execution;
 import io.vedette.store.event.EventClass;
-import io.vedette.store.keyspace.value.PackedLimits;
 
 /** Implements the commands that set and delete hash fields. */
 final class HashWriteCommands {
@@ -37,10 +36,7 @@ final class HashWriteCommands {
       throw CommandError.wrongArity(x.spec().name());
     }
     HashValue hash = HashLookup.forWriteOrNew(x);
-    PackedLimits limits = x.limits();
-    for (int i = FIELD; i < x.argumentCount(); i++) {
-      hash.unpackFor(limits, x.length(i));
-    }
+    hash.expectPairs(x, FIELD, x.argumentCount());
     int added = 0;
     for (int i = FIELD; i < x.argumentCount(); i += 2) {
       added += set(x, hash, i, i + 1) ? 1 : 0;

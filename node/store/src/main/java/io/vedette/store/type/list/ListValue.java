@@ -1,5 +1,6 @@
 package io.vedette.store.type.list;
 
+import io.vedette.store.keyspace.layout.ArraySource;
 import io.vedette.store.keyspace.table.ValueKind;
 import io.vedette.store.keyspace.value.EntryDigest;
 import io.vedette.store.keyspace.value.FrozenValue;
@@ -165,7 +166,7 @@ public final class ListValue extends PackableValue {
     unpackFor(length);
     if (isPacked()) {
       int at = end == ListEnd.HEAD ? PackedList.first(bytes(), from()) : PackedList.NONE;
-      edited(PackedList.insert(bytes(), from(), at, source, offset, length));
+      edited(PackedList.insert(ArraySource.NEW, bytes(), from(), at, source, offset, length));
     } else {
       chunks.push(end, limit, source, offset, length);
     }
@@ -180,7 +181,7 @@ public final class ListValue extends PackableValue {
     if (isPacked()) {
       place = before ? place : PackedList.next(bytes(), place);
       if (bytes().length - from() + length + ELEMENT_OVERHEAD <= MAX_PACKED_BYTES) {
-        edited(PackedList.insert(bytes(), from(), place, source, offset, length));
+        edited(PackedList.insert(ArraySource.NEW, bytes(), from(), place, source, offset, length));
         return;
       }
       unpack();
@@ -196,7 +197,7 @@ public final class ListValue extends PackableValue {
     int place = at.place();
     if (isPacked()) {
       if (bytes().length - from() + length + ELEMENT_OVERHEAD <= MAX_PACKED_BYTES) {
-        edited(PackedList.replace(bytes(), from(), place, source, offset, length));
+        edited(PackedList.replace(ArraySource.NEW, bytes(), from(), place, source, offset, length));
         return;
       }
       unpack();
@@ -212,7 +213,7 @@ public final class ListValue extends PackableValue {
     }
     ListCursor at = ListCursor.at(this, index);
     if (isPacked()) {
-      edited(PackedList.delete(bytes(), from(), at.place(), (int) count));
+      edited(PackedList.delete(ArraySource.NEW, bytes(), from(), at.place(), (int) count));
       return;
     }
     int chunk = at.chunkIndex();
@@ -286,7 +287,7 @@ public final class ListValue extends PackableValue {
       boolean matches = pattern.matches(bytes(), at);
       int before = end == ListEnd.TAIL ? PackedList.previous(bytes(), from(), at) : at;
       if (matches) {
-        edited(PackedList.delete(bytes(), from(), at, 1));
+        edited(PackedList.delete(ArraySource.NEW, bytes(), from(), at, 1));
         removed++;
       }
       if (end == ListEnd.TAIL) {
@@ -316,7 +317,7 @@ public final class ListValue extends PackableValue {
   }
 
   @Override
-  protected String largeEncoding() {
+  public String encoding() {
     return quicklist ? "quicklist" : "listpack";
   }
 

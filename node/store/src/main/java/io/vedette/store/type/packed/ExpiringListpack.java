@@ -1,7 +1,7 @@
 package io.vedette.store.type.packed;
 
+import io.vedette.store.keyspace.layout.ArraySource;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -21,7 +21,7 @@ public final class ExpiringListpack {
 
   /** Returns the expiry time of the field at a position, or {@link #NO_EXPIRY}. */
   public static long expiresAtMs(byte[] bytes, int field) {
-    return PackedList.integer(bytes, skip(bytes, field, 2));
+    return PackedList.integer(bytes, PackedList.skip(bytes, field, 2));
   }
 
   /** Returns the earliest expiry time; {@link Long#MAX_VALUE} if no field expires. */
@@ -51,13 +51,13 @@ public final class ExpiringListpack {
 
   /** Returns the position of the next field, or {@link PackedList#NONE}. */
   public static int nextField(byte[] bytes, int field) {
-    return PackedList.next(bytes, skip(bytes, field, 2));
+    return PackedList.next(bytes, PackedList.skip(bytes, field, 2));
   }
 
   /** Deletes this many fields from the start of the list. */
   public static byte[] deleteFirst(byte[] bytes, int base, int fields) {
     return PackedList.delete(
-        bytes, base, PackedList.first(bytes, base), fields * ELEMENTS_PER_FIELD);
+        ArraySource.NEW, bytes, base, PackedList.first(bytes, base), fields * ELEMENTS_PER_FIELD);
   }
 
   /**
@@ -65,21 +65,13 @@ public final class ExpiringListpack {
    * other fields with the same time, or to the end for {@link #NO_EXPIRY}.
    */
   public static byte[] setExpiry(byte[] bytes, int base, int field, long atMs) {
-    byte[] edited = PackedList.replace(bytes, base, skip(bytes, field, 2), atMs);
+    byte[] edited = PackedList.replace(bytes, base, PackedList.skip(bytes, field, 2), atMs);
     int target = PackedList.first(edited, base);
     while (PackedList.isElement(edited, target)
         && (target == field || atMs == NO_EXPIRY || sortKey(expiresAtMs(edited, target)) < atMs)) {
-      target = skip(edited, target, ELEMENTS_PER_FIELD);
+      target = PackedList.skip(edited, target, ELEMENTS_PER_FIELD);
     }
-    int end = skip(edited, field, ELEMENTS_PER_FIELD);
-    byte[] moved = Arrays.copyOfRange(edited, field, end);
-    if (target < field) {
-      System.arraycopy(edited, target, edited, target + moved.length, field - target);
-    } else {
-      System.arraycopy(edited, end, edited, field, target - end);
-      target -= moved.length;
-    }
-    System.arraycopy(moved, 0, edited, target, moved.length);
+    PackedList.move(edited, field, ELEMENTS_PER_FIELD, target);
     return edited;
   }
 
@@ -87,11 +79,12 @@ public final class ExpiringListpack {
   public static byte[] fromPairs(byte[] pairs, int base) {
     int fields = PackedList.count(pairs, base) / 2;
     int addedBytes = fields * PackedElement.bytesFor(NO_EXPIRY);
-    byte[] triplets = PackedList.splice(pairs, base, pairs.length - 1, 0, addedBytes, fields);
+    byte[] triplets =
+        PackedList.splice(ArraySource.NEW, pairs, base, pairs.length - 1, 0, addedBytes, fields);
     int from = PackedList.first(pairs, base);
     int to = from;
     for (int i = 0; i < fields; i++) {
-      int length = skip(pairs, from, 2) - from;
+      int length = PackedList.skip(pairs, from, 2) - from;
       System.arraycopy(pairs, from, triplets, to, length);
       from += length;
       to = PackedElement.write(triplets, to + length, NO_EXPIRY);
@@ -105,11 +98,12 @@ public final class ExpiringListpack {
     int timeBytes = PackedElement.bytesFor(NO_EXPIRY);
     int removedBytes = fields * timeBytes;
     int tail = triplets.length - 1 - removedBytes;
-    byte[] pairs = PackedList.splice(triplets, base, tail, removedBytes, 0, -fields);
+    byte[] pairs =
+        PackedList.splice(ArraySource.NEW, triplets, base, tail, removedBytes, 0, -fields);
     int from = PackedList.first(triplets, base);
     int to = from;
     for (int i = 0; i < fields; i++) {
-      int length = skip(triplets, from, 2) - from;
+      int length = PackedList.skip(triplets, from, 2) - from;
       System.arraycopy(triplets, from, pairs, to, length);
       from += length + timeBytes;
       to += length;
@@ -119,14 +113,5 @@ public final class ExpiringListpack {
 
   private static long sortKey(long atMs) {
     return atMs == NO_EXPIRY ? Long.MAX_VALUE : atMs;
-  }
-
-  /** Returns the index after this many elements, which can be that of the terminator. */
-  private static int skip(byte[] bytes, int from, int elements) {
-    int at = from;
-    for (int i = 0; i < elements; i++) {
-      at += PackedElement.bytesAt(bytes, at);
-    }
-    return at;
   }
 }

@@ -2,15 +2,16 @@ package io.vedette.store.type.packed;
 
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.store.keyspace.layout.ArraySource;
 import java.util.Arrays;
 
 /**
  * Reads and edits a listpack that extends from a base offset to the end of an array.
  *
  * <p>A position is the array index at which an element starts; {@link #NONE} means no element. An
- * edit returns the array that holds the result: the same array if the bytes fit, or else a new one
- * with a copy of the bytes before the base. An edit invalidates earlier positions unless stated
- * otherwise.
+ * edit returns the array that holds the result: the same array if the bytes fit, or else one from
+ * an {@link ArraySource} with a copy of the bytes before the base. An edit invalidates earlier
+ * positions unless stated otherwise.
  *
  * <p>The format is Redis's listpack: size (4 bytes), count (2 bytes; 65535 means unknown), the
  * elements, and {@code ff}.
@@ -126,7 +127,10 @@ public final class PackedList {
       return false;
     }
     int from = PackedElement.stringOffset(bytes, at);
-    return Arrays.equals(bytes, from, from + length, text, offset, offset + length);
+    // Names in one collection often have the same length and prefix.
+    return length == 0
+        || bytes[from + length - 1] == text[offset + length - 1]
+            && Arrays.equals(bytes, from, from + length, text, offset, offset + length);
   }
 
   // ---- elements
@@ -188,12 +192,9 @@ public final class PackedList {
 
   // ---- edits
 
-  public static byte[] append(byte[] bytes, int base, byte[] text, int offset, int length) {
-    return insert(bytes, base, NONE, text, offset, length);
-  }
-
   /** Appends two elements: a field and its value, or a member and its score. */
   public static byte[] append(
+      ArraySource arrays,
       byte[] bytes,
       int base,
       byte[] first,
@@ -206,42 +207,45 @@ public final class PackedList {
         PackedElement.bytesFor(first, firstOffset, firstLength)
             + PackedElement.bytesFor(second, secondOffset, secondLength);
     int end = bytes.length - 1;
-    byte[] edited = splice(bytes, base, end, 0, more, 2);
+    byte[] edited = splice(arrays, bytes, base, end, 0, more, 2);
     int at = PackedElement.write(edited, end, first, firstOffset, firstLength);
     PackedElement.write(edited, at, second, secondOffset, secondLength);
     return edited;
   }
 
   /** Inserts an element at a position, which stays valid. {@link #NONE} appends. */
-  public static byte[] insert(byte[] bytes, int base, int at, byte[] text, int offset, int length) {
+  public static byte[] insert(
+      ArraySource arrays, byte[] bytes, int base, int at, byte[] text, int offset, int length) {
     int place = at == NONE ? bytes.length - 1 : at;
     int more = PackedElement.bytesFor(text, offset, length);
-    byte[] edited = splice(bytes, base, place, 0, more, 1);
+    byte[] edited = splice(arrays, bytes, base, place, 0, more, 1);
     PackedElement.write(edited, place, text, offset, length);
     return edited;
   }
 
-  /** Like {@link #insert(byte[], int, int, byte[], int, int)}, for a number. */
+  /** Inserts a number, like text. */
   public static byte[] insert(byte[] bytes, int base, int at, long number) {
     int place = at == NONE ? bytes.length - 1 : at;
-    byte[] edited = splice(bytes, base, place, 0, PackedElement.bytesFor(number), 1);
+    byte[] edited =
+        splice(ArraySource.NEW, bytes, base, place, 0, PackedElement.bytesFor(number), 1);
     PackedElement.write(edited, place, number);
     return edited;
   }
 
   /** Replaces the element at a position, which stays valid. */
   public static byte[] replace(
-      byte[] bytes, int base, int at, byte[] text, int offset, int length) {
+      ArraySource arrays, byte[] bytes, int base, int at, byte[] text, int offset, int length) {
     int more = PackedElement.bytesFor(text, offset, length);
-    byte[] edited = splice(bytes, base, at, PackedElement.bytesAt(bytes, at), more, 0);
+    byte[] edited = splice(arrays, bytes, base, at, PackedElement.bytesAt(bytes, at), more, 0);
     PackedElement.write(edited, at, text, offset, length);
     return edited;
   }
 
-  /** Like {@link #replace(byte[], int, int, byte[], int, int)}, for a number. */
+  /** Replaces an element with a number, like with text. */
   public static byte[] replace(byte[] bytes, int base, int at, long number) {
     int more = PackedElement.bytesFor(number);
-    byte[] edited = splice(bytes, base, at, PackedElement.bytesAt(bytes, at), more, 0);
+    byte[] edited =
+        splice(ArraySource.NEW, bytes, base, at, PackedElement.bytesAt(bytes, at), more, 0);
     PackedElement.write(edited, at, number);
     return edited;
   }
@@ -250,12 +254,34 @@ public final class PackedList {
    * Deletes consecutive elements, which must all exist. The position then refers to the next
    * element or the terminator.
    */
-  public static byte[] delete(byte[] bytes, int base, int at, int elements) {
-    int end = at;
-    for (int i = 0; i < elements; i++) {
-      end += PackedElement.bytesAt(bytes, end);
+  public static byte[] delete(ArraySource arrays, byte[] bytes, int base, int at, int elements) {
+    return splice(arrays, bytes, base, at, skip(bytes, at, elements) - at, 0, -elements);
+  }
+
+  /** Moves consecutive elements in place, to before another element. {@link #NONE} is the end. */
+  public static void move(byte[] bytes, int at, int elements, int before) {
+    int end = skip(bytes, at, elements);
+    int target = before == NONE ? bytes.length - 1 : before;
+    if (target == end) {
+      return;
     }
-    return splice(bytes, base, at, end - at, 0, -elements);
+    byte[] moved = Arrays.copyOfRange(bytes, at, end);
+    if (target < at) {
+      System.arraycopy(bytes, target, bytes, target + moved.length, at - target);
+    } else {
+      System.arraycopy(bytes, end, bytes, at, target - end);
+      target -= moved.length;
+    }
+    System.arraycopy(moved, 0, bytes, target, moved.length);
+  }
+
+  /** Returns the index after this many elements, which can be that of the terminator. */
+  static int skip(byte[] bytes, int from, int elements) {
+    int at = from;
+    for (int i = 0; i < elements; i++) {
+      at += PackedElement.bytesAt(bytes, at);
+    }
+    return at;
   }
 
   /** Whether a position refers to an element and not the terminator, after {@link #delete}. */
@@ -265,13 +291,19 @@ public final class PackedList {
 
   /** Replaces a range with a gap, which the caller must fill. */
   static byte[] splice(
-      byte[] bytes, int base, int at, int removedBytes, int addedBytes, int addedElements) {
+      ArraySource arrays,
+      byte[] bytes,
+      int base,
+      int at,
+      int removedBytes,
+      int addedBytes,
+      int addedElements) {
     if (removedBytes == addedBytes && addedElements == 0) {
       return bytes;
     }
     int count = announced(bytes, base);
     int length = Math.addExact(bytes.length - removedBytes, addedBytes);
-    byte[] edited = new byte[length];
+    byte[] edited = arrays.buffer(length);
     System.arraycopy(bytes, 0, edited, 0, at);
     int behind = at + removedBytes;
     System.arraycopy(bytes, behind, edited, at + addedBytes, bytes.length - behind);

@@ -102,7 +102,7 @@ final class SetAlgebra {
   static SetValue union(PackedLimits limits, List<SetValue> sets, WorkingMemory memory) {
     long members = 0;
     for (SetValue set : sets) {
-      members = set == null || set.isPacked() ? members : Math.max(members, set.elements());
+      members = set == null || !set.isConverted() ? members : Math.max(members, set.elements());
     }
     memory.add(members * Long.BYTES);
     SetValue all = SetValue.expecting(limits, members, true);

@@ -99,9 +99,9 @@ final class SetRandomCommands {
     }
   }
 
-  /** Whether so much of a large set was popped that Redis would rebuild it. */
+  /** Whether so much of a hash table was popped that Redis would rebuild it. */
   private static boolean shouldRebuild(SetValue set, int popped) {
-    return !set.isPacked() && set.elements() * REMNANT_FACTOR <= popped;
+    return set.isConverted() && set.elements() * REMNANT_FACTOR <= popped;
   }
 
   private static SetValue rebuildSet(Execution x, SetValue set) {

@@ -17,7 +17,7 @@ import io.vedette.store.type.table.MemberTable;
 
 /** Writes sets in the RDB encodings of Redis 7.0, and also reads the listpacks of Redis 7.2. */
 public final class SetRdb {
-  private static final int MEMBERS = 2;
+  static final int MEMBERS = 2;
   static final int INTEGERS = 11;
   private static final int LISTPACK = 20;
   private static final String DUPLICATE = "Duplicate set members detected";
@@ -47,21 +47,6 @@ public final class SetRdb {
     }
   }
 
-  /** Writes a packed set member by member, because Redis 7.0 cannot read set listpacks. */
-  record FrozenList(SetValue set) implements FrozenValue {
-    @Override
-    public int rdbType() {
-      return MEMBERS;
-    }
-
-    @Override
-    public boolean writeSome(RdbWriter out, int budgetBytes) {
-      out.length(set.elements());
-      set.forEach(out::writeString);
-      return false;
-    }
-  }
-
   /** Reads a count and members. If input runs out, it resumes after the last complete member. */
   private static final class MembersDecoder implements RdbDecoder {
     private final PackedLimits limits;
@@ -79,7 +64,7 @@ public final class SetRdb {
         left = in.length();
         set = new SetValue();
         if (left > limits.setMaxIntsetEntries) {
-          set.unpack();
+          set.convert(0);
         }
         in.mark();
       }
@@ -103,7 +88,7 @@ public final class SetRdb {
     }
     SetValue set = new SetValue(PackedForm.INTEGER_SET, bytes, 0);
     if (set.elements() > limits.setMaxIntsetEntries) {
-      set.unpack();
+      set.convert(0);
     }
     return set;
   }
@@ -114,12 +99,12 @@ public final class SetRdb {
     int members = Listpack.read(bytes, 0, bytes.length, PackedVisitor.NONE);
     SetValue set = new SetValue(PackedForm.SET, bytes, 0);
     if (members > limits.setMaxListpackEntries) {
-      set.unpack();
-      if (set.elements() != members) {
-        throw new RdbException(DUPLICATE);
-      }
-    } else {
+      set.convert(0);
+    }
+    if (set.isPacked()) {
       requireDistinct(bytes);
+    } else if (set.elements() != members) {
+      throw new RdbException(DUPLICATE);
     }
     return set;
   }

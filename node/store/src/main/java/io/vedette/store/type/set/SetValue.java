@@ -6,10 +6,11 @@ import io.vedette.store.keyspace.table.ValueKind;
 import io.vedette.store.keyspace.value.EntryDigest;
 import io.vedette.store.keyspace.value.FrozenBytes;
 import io.vedette.store.keyspace.value.FrozenValue;
-import io.vedette.store.keyspace.value.PackableValue;
+import io.vedette.store.keyspace.value.MemberCollection;
 import io.vedette.store.keyspace.value.PackedForm;
 import io.vedette.store.keyspace.value.PackedLimits;
 import io.vedette.store.keyspace.value.ValueType;
+import io.vedette.store.type.packed.FrozenElements;
 import io.vedette.store.type.packed.PackedList;
 import io.vedette.store.type.packed.PackedText;
 import io.vedette.store.type.table.MemberLayout;
@@ -23,7 +24,7 @@ import java.util.random.RandomGenerator;
  * A set value. While packed, it is an intset if all members are integers, and otherwise a listpack
  * in insertion order. When large, it is a hash table.
  */
-public final class SetValue extends PackableValue {
+public final class SetValue extends MemberCollection {
   public static final ValueKind<SetValue> KIND =
       new ValueKind<>(ValueType.SET, SetValue.class, SetValue::new, SetValue::new);
 
@@ -31,8 +32,6 @@ public final class SetValue extends PackableValue {
 
   /** Longest text of a number. */
   private static final int MAX_NUMBER_BYTES = 20;
-
-  private PackedForm form;
 
   /** Null while the set is packed. */
   private MemberTable table;
@@ -56,13 +55,12 @@ public final class SetValue extends PackableValue {
 
   /** A packed set: integers or a listpack. */
   SetValue(PackedForm form, byte[] bytes, int from) {
-    super(bytes, from);
-    this.form = form;
+    super(form, bytes, from);
   }
 
   /** A large set. */
   SetValue(MemberTable table) {
-    this.form = PackedForm.SET;
+    super(PackedForm.SET);
     this.table = table;
   }
 
@@ -75,13 +73,15 @@ public final class SetValue extends PackableValue {
     if (integers && members <= limits.setMaxIntsetEntries) {
       return new SetValue();
     }
-    return members <= limits.setMaxListpackEntries
-        ? new SetValue(PackedForm.SET, PackedList.empty(), 0)
-        : new SetValue(MemberTable.withSlabs(MemberLayout.WHOLE, members));
+    SetValue set = new SetValue(PackedForm.SET, PackedList.empty(), 0);
+    if (members > limits.setMaxListpackEntries) {
+      set.convert(members);
+    }
+    return set;
   }
 
   private boolean isIntegers() {
-    return isPacked() && form == PackedForm.INTEGER_SET;
+    return form() == PackedForm.INTEGER_SET;
   }
 
   // ---- members
@@ -120,17 +120,25 @@ public final class SetValue extends PackableValue {
       if (Decimal.isLong(member, offset, length)) {
         return addInteger(limits, Decimal.parse(member, offset, length));
       }
-      convertFromIntset(limits, length);
+      if (fitsListpack(limits, length) && longestInteger() <= limits.setMaxListpackValue) {
+        rewriteAsListpack();
+      } else {
+        convert(0);
+      }
     }
     if (isPacked()) {
       if (place(member, offset, length) != PackedList.NONE) {
         return false;
       }
-      if (fitsListpack(limits, length)) {
-        edited(PackedList.append(bytes(), from(), member, offset, length));
-        return true;
+      if (!isConverted() && !fitsListpack(limits, length)) {
+        convert(0);
       }
-      unpack();
+      unpackIfOversized(elements() + 1, length);
+    }
+    if (isPacked()) {
+      edited(PackedList.insert(arrays(), bytes(), from(), PackedList.NONE, member, offset, length));
+      unpackIfOversized();
+      return true;
     }
     return addTo(table, member, offset, length);
   }
@@ -177,7 +185,7 @@ public final class SetValue extends PackableValue {
     }
     edited(IntegerSet.insert(bytes(), from(), -1 - rank, number));
     if (elements() > limits.setMaxIntsetEntries) {
-      unpack();
+      convert(0);
     }
     return true;
   }
@@ -188,13 +196,19 @@ public final class SetValue extends PackableValue {
         && (long) bytes().length + length < PackedList.MAX_BYTES;
   }
 
-  /** Converts an intset to a listpack or hash table before a non-integer is added. */
-  private void convertFromIntset(PackedLimits limits, int length) {
-    boolean fits = fitsListpack(limits, length) && longestInteger() <= limits.setMaxListpackValue;
-    if (!fits) {
-      unpack();
-      return;
+  @Override
+  public void convert(long expectedMembers) {
+    if (isIntegers()) {
+      if (fitsCell(ValueType.SET, elements(), 0)) {
+        rewriteAsListpack();
+      } else {
+        unpack(Math.max(elements(), expectedMembers));
+      }
     }
+    super.convert(expectedMembers);
+  }
+
+  private void rewriteAsListpack() {
     byte[] list = PackedList.empty();
     if (from() > 0) {
       list = withHeader(list);
@@ -204,8 +218,7 @@ public final class SetValue extends PackableValue {
       long number = IntegerSet.get(bytes(), from(), i);
       list = PackedList.insert(list, from(), PackedList.NONE, number);
     }
-    form = PackedForm.SET;
-    edited(list);
+    edited(PackedForm.SET, list);
   }
 
   private byte[] withHeader(byte[] list) {
@@ -225,13 +238,11 @@ public final class SetValue extends PackableValue {
     return Math.max(Decimal.length(smallest), Decimal.length(largest));
   }
 
-  /** Converts the set to a hash table. */
-  void unpack() {
-    MemberTable made = MemberTable.withSlabs(MemberLayout.WHOLE, elements());
+  @Override
+  protected void buildTable(long expectedMembers) {
+    MemberTable made = MemberTable.withSlabs(MemberLayout.WHOLE, expectedMembers);
     forEach((bytes, at, length) -> addTo(made, bytes, at, length));
     table = made;
-    form = PackedForm.SET;
-    unpacked();
   }
 
   /** Removes a member; returns whether it existed. */
@@ -255,7 +266,7 @@ public final class SetValue extends PackableValue {
     }
     int at = place(member, offset, length);
     if (at != PackedList.NONE) {
-      edited(PackedList.delete(bytes(), from(), at, 1));
+      edited(PackedList.delete(arrays(), bytes(), from(), at, 1));
     }
     return at != PackedList.NONE;
   }
@@ -337,16 +348,6 @@ public final class SetValue extends PackableValue {
   // ---- as a value
 
   @Override
-  public PackedForm form() {
-    return form;
-  }
-
-  @Override
-  protected String largeEncoding() {
-    return "hashtable";
-  }
-
-  @Override
   public long elements() {
     if (!isPacked()) {
       return table.size();
@@ -367,7 +368,7 @@ public final class SetValue extends PackableValue {
   @Override
   public SetValue copy() {
     return isPacked()
-        ? new SetValue(form, Arrays.copyOfRange(bytes(), from(), bytes().length), 0)
+        ? new SetValue(form(), Arrays.copyOfRange(bytes(), from(), bytes().length), 0)
         : new SetValue(table.copy());
   }
 
@@ -381,8 +382,9 @@ public final class SetValue extends PackableValue {
     if (!isPacked()) {
       return SetRdb.freeze(table);
     }
+    // Redis 7.0 cannot read the listpack of a set.
     return isIntegers()
         ? new FrozenBytes(SetRdb.INTEGERS, bytes(), from())
-        : new SetRdb.FrozenList(this);
+        : new FrozenElements(SetRdb.MEMBERS, elements(), bytes(), from());
   }
 }

@@ -25,10 +25,11 @@ final class SetWriteCommands {
   }
 
   static void add(Execution x) {
-    SetValue set = x.findForWrite(KEY, SetValue.KIND);
+    SetValue set = x.findForWriteInBuffer(KEY, SetValue.KIND);
     if (set == null) {
       boolean integers = Decimal.isLong(x.bytes(), x.offset(MEMBERS), x.length(MEMBERS));
-      set = SetValue.expecting(x.limits(), x.argumentCount() - MEMBERS, integers);
+      set =
+          x.editedInBuffers(SetValue.expecting(x.limits(), x.argumentCount() - MEMBERS, integers));
     }
     int added = 0;
     for (int i = MEMBERS; i < x.argumentCount(); i++) {
@@ -43,7 +44,7 @@ final class SetWriteCommands {
   }
 
   static void remove(Execution x) {
-    SetValue set = x.findForWrite(KEY, SetValue.KIND);
+    SetValue set = x.findForWriteInBuffer(KEY, SetValue.KIND);
     int removed = 0;
     for (int i = MEMBERS; set != null && i < x.argumentCount(); i++) {
       removed += set.remove(x.bytes(), x.offset(i), x.length(i)) ? 1 : 0;

@@ -1,11 +1,21 @@
 package io.vedette.store.type.zset;
 
+import io.vedette.store.keyspace.layout.ArraySource;
+import io.vedette.store.keyspace.layout.Bytes;
 import io.vedette.store.type.packed.PackedList;
 import io.vedette.store.type.packed.PackedText;
 import java.util.Arrays;
 
-/** Operates on a listpack of alternating members and scores, ordered by score and member. */
+/**
+ * Operates on a listpack of alternating members and scores, ordered by score and member.
+ *
+ * <p>A score is an integer or text, as in Redis. The listpack of a converted set is never written
+ * to a file, so its new scores are binary: a zero byte and the bits of the double. They need no
+ * parsing, change in place, and keep the sign of a zero as a skip list does.
+ */
 final class PackedScores {
+  private static final int BINARY_BYTES = 1 + Double.BYTES;
+
   private PackedScores() {}
 
   /** The score that an element holds. */
@@ -13,20 +23,48 @@ final class PackedScores {
     if (PackedList.isInteger(list, place)) {
       return PackedList.integer(list, place);
     }
-    return ScoreText.parse(
-        list, PackedList.stringOffset(list, place), PackedList.stringLength(list, place));
+    int offset = PackedList.stringOffset(list, place);
+    return list[offset] == 0
+        ? Double.longBitsToDouble(Bytes.getLong(list, offset + 1))
+        : ScoreText.parse(list, offset, PackedList.stringLength(list, place));
   }
 
-  /** Inserts a new member and its score in sort order. */
-  static byte[] insert(byte[] list, int base, double score, byte[] member, int offset, int length) {
-    int place = placeFor(list, base, score, member, offset, length);
-    byte[] edited = PackedList.insert(list, base, place, member, offset, length);
-    int behind = place == PackedList.NONE ? PackedList.NONE : PackedList.next(edited, place);
-    if (ScoreText.isInteger(score)) {
-      return PackedList.insert(edited, base, behind, (long) score);
+  /** Returns the content of a score's element. */
+  static byte[] encode(double score, boolean isConverted) {
+    if (!isConverted) {
+      // As in Redis, a listpack loses the sign of a zero.
+      return ScoreText.packed(score == 0 ? 0 : score);
     }
-    byte[] text = ScoreText.packed(score);
-    return PackedList.insert(edited, base, behind, text, 0, text.length);
+    byte[] binary = new byte[BINARY_BYTES];
+    Bytes.putLong(binary, 1, Double.doubleToRawLongBits(score));
+    return binary;
+  }
+
+  /**
+   * Sets a member's score, and moves the member to its position in the sort order.
+   *
+   * @param place the member's position, or {@link PackedList#NONE} to add it
+   * @param text the {@linkplain #encode encoded} score
+   */
+  static byte[] put(
+      ArraySource arrays,
+      byte[] list,
+      int base,
+      int place,
+      double score,
+      byte[] text,
+      byte[] member,
+      int offset,
+      int length) {
+    boolean isNew = place == PackedList.NONE;
+    byte[] edited =
+        isNew
+            ? PackedList.append(arrays, list, base, member, offset, length, text, 0, text.length)
+            : PackedList.replace(
+                arrays, list, base, PackedList.next(list, place), text, 0, text.length);
+    int target = placeFor(edited, base, score, member, offset, length);
+    PackedList.move(edited, isNew ? list.length - 1 : place, 2, target);
+    return edited;
   }
 
   /** The position of the first element that comes after a score and member. */

@@ -88,15 +88,7 @@ public final class ScoreText {
     }
   }
 
-  /**
-   * Whether a listpack stores a score as an integer instead of as {@link #packed} text. As in
-   * Redis, this loses the sign of a zero.
-   */
-  static boolean isInteger(double score) {
-    return DoubleText.isWhole(score);
-  }
-
-  /** Returns the listpack text of a score that is not an {@linkplain #isInteger integer}. */
+  /** Returns the text of a score in a listpack. */
   static byte[] packed(double score) {
     return DoubleText.of(score).getBytes(StandardCharsets.US_ASCII);
   }

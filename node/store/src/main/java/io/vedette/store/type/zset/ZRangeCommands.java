@@ -152,10 +152,11 @@ final class ZRangeCommands {
     if (source != null) {
       RankRange ranks = request.in(source);
       new WorkingMemory(x).addElements(source, ranks.size());
-      // As in Redis, only rank ranges are presized. Otherwise the result starts packed, which loses
-      // the sign of zero.
+      // As in Redis, only rank ranges are presized. Otherwise the result starts as a listpack,
+      // which
+      // loses the sign of zero.
       if (request.by == By.RANK && ranks.size() > x.limits().zsetMaxListpackEntries) {
-        result.unpack(ranks.size());
+        result.convert(ranks.size());
       }
       ZSetCursor cursor = source.cursor(ranks, request.reverse);
       while (cursor.next()) {

@@ -57,7 +57,7 @@ public final class ZSetCommands {
   }
 
   private static void score(Execution x) {
-    replyScore(x.reply(), score(x, find(x), MEMBER));
+    replyScore(x.reply(), score(x, x.findInBuffer(KEY, ZSetValue.KIND), MEMBER));
   }
 
   private static void mScore(Execution x) {

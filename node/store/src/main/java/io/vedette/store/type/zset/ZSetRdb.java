@@ -10,11 +10,13 @@ import io.vedette.protocol.rdb.packed.PackedVisitor;
 import io.vedette.protocol.rdb.packed.Ziplist;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.keyspace.value.FrozenValue;
+import io.vedette.store.keyspace.value.PackedForm;
 import io.vedette.store.keyspace.value.PackedLimits;
 import io.vedette.store.type.table.FrozenEntries;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Reads and writes the RDB encodings of sorted sets, and reads those of older Redis versions. */
 public final class ZSetRdb {
@@ -44,11 +46,11 @@ public final class ZSetRdb {
   }
 
   /**
-   * Returns a point-in-time view of a large sorted set. The highest score comes first, so that
-   * Redis can insert each element at the head of its skip list.
+   * Returns a point-in-time view of a skip list. The highest score comes first, so that Redis can
+   * insert each element at the head of its skip list.
    */
-  static FrozenValue freeze(int size, ScoreCursor highestFirst) {
-    return new FrozenEntries(BINARY_SCORES, size, highestFirst::next, ZSetRdb::write);
+  static FrozenValue freeze(int size, Supplier<byte[]> highestFirst) {
+    return new FrozenEntries(BINARY_SCORES, size, highestFirst, ZSetRdb::write);
   }
 
   private static void write(RdbWriter out, byte[] element) {
@@ -85,7 +87,7 @@ public final class ZSetRdb {
     private ZSetValue set;
     private long left;
 
-    /** Members with the score -0, whose sign a packed set cannot keep. */
+    /** Members with the score -0, whose sign the listpack encoding cannot keep. */
     private final List<byte[]> negativeZeros = new ArrayList<>();
 
     ElementsDecoder(PackedLimits limits, ScoreReader scores) {
@@ -100,7 +102,7 @@ public final class ZSetRdb {
         set = new ZSetValue();
         if (left > limits.zsetMaxListpackEntries) {
           // The count is untrusted, so limit the preallocation.
-          set.unpack(Math.min(left, MAX_EXPECTED));
+          set.convert(Math.min(left, MAX_EXPECTED));
         }
         in.mark();
       }
@@ -108,14 +110,14 @@ public final class ZSetRdb {
         in.string(member);
         double score = scores.read(in);
         add(set, limits, score, member.bytes(), member.offset(), member.length());
-        if (set.isPacked() && score == 0 && 1 / score < 0) {
+        if (!set.isConverted() && score == 0 && 1 / score < 0) {
           int from = member.offset();
           negativeZeros.add(Arrays.copyOfRange(member.bytes(), from, from + member.length()));
         }
         left--;
         in.mark();
       }
-      if (!set.isPacked()) {
+      if (set.isConverted()) {
         negativeZeros.forEach(this::putNegativeZero);
       }
       return set;
@@ -156,7 +158,7 @@ public final class ZSetRdb {
             && entries % 2 == 0
             && entries / 2 <= limits.zsetMaxListpackEntries
             && check.members.areDifferent()
-        ? new ZSetValue(bytes, 0)
+        ? new ZSetValue(PackedForm.SORTED_SET, bytes, 0)
         : collect(bytes, 0, bytes.length, limits, Listpack::read);
   }
 

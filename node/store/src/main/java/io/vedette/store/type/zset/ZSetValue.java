@@ -4,7 +4,7 @@ import io.vedette.store.keyspace.table.ValueKind;
 import io.vedette.store.keyspace.value.EntryDigest;
 import io.vedette.store.keyspace.value.FrozenBytes;
 import io.vedette.store.keyspace.value.FrozenValue;
-import io.vedette.store.keyspace.value.PackableValue;
+import io.vedette.store.keyspace.value.MemberCollection;
 import io.vedette.store.keyspace.value.PackedForm;
 import io.vedette.store.keyspace.value.PackedLimits;
 import io.vedette.store.keyspace.value.ValueType;
@@ -24,13 +24,9 @@ import java.util.random.RandomGenerator;
  * <p>Rank 0 has the lowest score. A score is never NaN; NaN is used to mean that a member does not
  * exist.
  */
-public final class ZSetValue extends PackableValue {
+public final class ZSetValue extends MemberCollection {
   public static final ValueKind<ZSetValue> KIND =
-      new ValueKind<>(
-          ValueType.ZSET,
-          ZSetValue.class,
-          (form, entry, from) -> new ZSetValue(entry, from),
-          ZSetValue::new);
+      new ValueKind<>(ValueType.ZSET, ZSetValue.class, ZSetValue::new, ZSetValue::new);
 
   /** The score returned for a missing member. */
   static final double NONE = Double.NaN;
@@ -48,16 +44,17 @@ public final class ZSetValue extends PackableValue {
   private double locatedScore;
 
   ZSetValue() {
-    this(PackedList.empty(), 0);
+    this(PackedForm.SORTED_SET, PackedList.empty(), 0);
   }
 
   /** A packed sorted set: a listpack of members and scores. */
-  ZSetValue(byte[] bytes, int from) {
-    super(bytes, from);
+  ZSetValue(PackedForm form, byte[] bytes, int from) {
+    super(form, bytes, from);
   }
 
   /** A large sorted set. */
   ZSetValue(MemberTable table, ScoreTree tree) {
+    super(PackedForm.SORTED_SET);
     this.table = table;
     this.tree = tree;
   }
@@ -69,10 +66,14 @@ public final class ZSetValue extends PackableValue {
     byte[][] elements = ScoredMember.sorted(table);
     int size = elements.length;
     int longest = 0;
+    long elementBytes = 0;
     for (byte[] e : elements) {
       longest = Math.max(longest, e.length - ScoredMember.MEMBER_AT);
+      elementBytes += e.length;
     }
-    if (size > limits.zsetMaxListpackEntries || longest > limits.zsetMaxListpackValue) {
+    boolean isConverted =
+        size > limits.zsetMaxListpackEntries || longest > limits.zsetMaxListpackValue;
+    if (isConverted && !fitsCell(ValueType.ZSET, size, elementBytes)) {
       ScoreTree tree = new ScoreTree(table.storage);
       for (byte[] e : elements) {
         tree.add(e);
@@ -80,6 +81,9 @@ public final class ZSetValue extends PackableValue {
       return new ZSetValue(table, tree);
     }
     ZSetValue packed = new ZSetValue();
+    if (isConverted) {
+      packed.convert(size);
+    }
     for (byte[] e : elements) {
       int at = ScoredMember.MEMBER_AT;
       packed.put(limits, ScoredMember.score(e), e, at, e.length - at);
@@ -119,15 +123,22 @@ public final class ZSetValue extends PackableValue {
 
   /** Sets the score of the last located member, adding it if necessary. */
   public void putLocated(PackedLimits limits, double score, byte[] member, int offset, int length) {
-    if (isPacked()) {
-      boolean isNew = locatedPlace == PackedList.NONE;
-      if (!isNew || staysPacked(limits, length)) {
-        byte[] list = isNew ? bytes() : PackedList.delete(bytes(), from(), locatedPlace, 2);
-        edited(PackedScores.insert(list, from(), score, member, offset, length));
-        return;
+    if (isPacked() && locatedPlace == PackedList.NONE) {
+      if (!isConverted() && !fitsListpack(limits, length)) {
+        convert(elements() + 1);
       }
-      unpack(elements() + 1);
-      locatedScore = table.locateScore(member, offset, length);
+      unpackIfOversized(elements() + 1, length);
+      if (!isPacked()) {
+        locate(member, offset, length);
+      }
+    }
+    if (isPacked()) {
+      byte[] text = PackedScores.encode(score, isConverted());
+      edited(
+          PackedScores.put(
+              arrays(), bytes(), from(), locatedPlace, score, text, member, offset, length));
+      unpackIfOversized();
+      return;
     }
     if (!Double.isNaN(locatedScore)) {
       tree.remove(locatedScore, member, offset, length);
@@ -147,7 +158,7 @@ public final class ZSetValue extends PackableValue {
     }
   }
 
-  private boolean staysPacked(PackedLimits limits, int length) {
+  private boolean fitsListpack(PackedLimits limits, int length) {
     return elements() < limits.zsetMaxListpackEntries
         && length <= limits.zsetMaxListpackValue
         && (long) bytes().length + length < PackedList.MAX_BYTES;
@@ -160,8 +171,8 @@ public final class ZSetValue extends PackableValue {
     return isNew;
   }
 
-  /** Converts to the large encoding, presized for the expected number of members. */
-  void unpack(long expected) {
+  @Override
+  protected void buildTable(long expected) {
     table = MemberTable.withSlabs(MemberLayout.AFTER_8_BYTES, expected);
     tree = new ScoreTree(table.storage);
     ZSetCursor all = all();
@@ -171,7 +182,6 @@ public final class ZSetValue extends PackableValue {
         storeLocated(all.score(), all.bytes(), all.offset(), all.length());
       }
     }
-    unpacked();
   }
 
   /** Removes a member; returns whether it existed. */
@@ -179,7 +189,7 @@ public final class ZSetValue extends PackableValue {
     if (isPacked()) {
       int at = findPacked(member, offset, length);
       if (at != PackedList.NONE) {
-        edited(PackedList.delete(bytes(), from(), at, 2));
+        edited(PackedList.delete(arrays(), bytes(), from(), at, 2));
       }
       return at != PackedList.NONE;
     }
@@ -198,7 +208,7 @@ public final class ZSetValue extends PackableValue {
     }
     if (isPacked()) {
       int at = PackedList.at(bytes(), from(), 2L * range.from());
-      edited(PackedList.delete(bytes(), from(), at, 2 * range.size()));
+      edited(PackedList.delete(arrays(), bytes(), from(), at, 2 * range.size()));
       return;
     }
     for (int i = 0; i < range.size(); i++) {
@@ -327,33 +337,27 @@ public final class ZSetValue extends PackableValue {
           count,
           e ->
               visitor.element(
-                  e, ScoredMember.MEMBER_AT, e.length - ScoredMember.MEMBER_AT, text(e)));
+                  e,
+                  ScoredMember.MEMBER_AT,
+                  e.length - ScoredMember.MEMBER_AT,
+                  inFull(ScoredMember.score(e))));
     }
     int place = PackedList.first(bytes(), from());
     while (place != PackedList.NONE) {
       byte[] member = PackedList.text(bytes(), place);
       int score = PackedList.next(bytes(), place);
-      visitor.element(member, 0, member.length, PackedList.text(bytes(), score));
+      byte[] text = isConverted() ? inFull(scoreAfter(place)) : PackedList.text(bytes(), score);
+      visitor.element(member, 0, member.length, text);
       place = PackedList.next(bytes(), score);
     }
     return 0;
   }
 
-  private static byte[] text(byte[] element) {
-    return ScoreText.inFull(ScoredMember.score(element)).getBytes(StandardCharsets.US_ASCII);
+  private static byte[] inFull(double score) {
+    return ScoreText.inFull(score).getBytes(StandardCharsets.US_ASCII);
   }
 
   // ---- as a value
-
-  @Override
-  public PackedForm form() {
-    return PackedForm.SORTED_SET;
-  }
-
-  @Override
-  protected String largeEncoding() {
-    return "skiplist";
-  }
 
   @Override
   public long elements() {
@@ -383,7 +387,7 @@ public final class ZSetValue extends PackableValue {
   @Override
   public ZSetValue copy() {
     if (isPacked()) {
-      return new ZSetValue(Arrays.copyOfRange(bytes(), from(), bytes().length), 0);
+      return new ZSetValue(form(), Arrays.copyOfRange(bytes(), from(), bytes().length), 0);
     }
     MemberTable copy = table.copy();
     return new ZSetValue(copy, tree.copy(copy.storage));
@@ -394,7 +398,7 @@ public final class ZSetValue extends PackableValue {
     EntryDigest pair = new EntryDigest();
     ZSetCursor all = all();
     while (all.next()) {
-      byte[] score = ScoreText.inFull(all.score()).getBytes(StandardCharsets.US_ASCII);
+      byte[] score = inFull(all.score());
       pair.reset();
       pair.mix(all.bytes(), all.offset(), all.length());
       pair.mix(score, 0, score.length);
@@ -404,8 +408,16 @@ public final class ZSetValue extends PackableValue {
 
   @Override
   public FrozenValue freeze() {
-    return isPacked()
-        ? new FrozenBytes(ZSetRdb.LISTPACK, bytes(), from())
-        : ZSetRdb.freeze(tree.size(), copy().tree.descending(tree.size() - 1));
+    if (!isPacked()) {
+      return ZSetRdb.freeze(tree.size(), copy().tree.descending(tree.size() - 1)::next);
+    }
+    if (!isConverted()) {
+      return new FrozenBytes(ZSetRdb.LISTPACK, bytes(), from());
+    }
+    int size = (int) elements();
+    ZSetCursor at = cursor(new RankRange(0, size), true);
+    return ZSetRdb.freeze(
+        size,
+        () -> at.next() ? ScoredMember.of(at.score(), at.bytes(), at.offset(), at.length()) : null);
   }
 }

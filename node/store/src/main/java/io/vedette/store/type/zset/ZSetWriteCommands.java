@@ -100,12 +100,13 @@ final class ZSetWriteCommands {
   private static void add(Execution x, boolean increment) {
     Options options = Options.parse(x, increment);
     double[] scores = scores(x, options.pairs());
-    ZSetValue set = x.findForWrite(KEY, ZSetValue.KIND);
+    ZSetValue set = x.findForWriteInBuffer(KEY, ZSetValue.KIND);
     if (set == null && options.exists()) {
       replyCount(x, options, 0);
       return;
     }
-    Addition addition = new Addition(x, options, set == null ? new ZSetValue() : set);
+    Addition addition =
+        new Addition(x, options, set == null ? x.editedInBuffers(new ZSetValue()) : set);
     for (int i = 0; i < scores.length; i++) {
       addition.add(scores[i], options.pairs() + 2 * i + 1);
     }
@@ -184,7 +185,7 @@ final class ZSetWriteCommands {
   }
 
   private static void remove(Execution x) {
-    ZSetValue set = x.findForWrite(KEY, ZSetValue.KIND);
+    ZSetValue set = x.findForWriteInBuffer(KEY, ZSetValue.KIND);
     int removed = 0;
     for (int i = FIRST; set != null && i < x.argumentCount(); i++) {
       removed += set.remove(x.bytes(), x.offset(i), x.length(i)) ? 1 : 0;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.protocol.rdb.packed.Listpack;
 import io.vedette.protocol.rdb.packed.PackedVisitor;
+import io.vedette.store.keyspace.layout.ArraySource;
 import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,19 +66,19 @@ class PackedListTest {
     int index = size == 0 ? 0 : random.nextInt(size);
     switch (size > 300 ? 3 : random.nextInt(6)) {
       case 0 -> {
-        list = PackedList.append(list, BASE, t, 0, t.length);
+        list = PackedList.insert(ArraySource.NEW, list, BASE, PackedList.NONE, t, 0, t.length);
         model.add(text);
       }
       case 1 -> {
         int at = size == 0 ? PackedList.NONE : place(index);
-        list = PackedList.insert(list, BASE, at, t, 0, t.length);
+        list = PackedList.insert(ArraySource.NEW, list, BASE, at, t, 0, t.length);
         model.add(index, text);
         assertThat(PackedList.hasText(list, place(index), t, 0, t.length)).isTrue();
       }
       case 2 -> {
         if (size > 0) {
           int at = place(index);
-          list = PackedList.replace(list, BASE, at, t, 0, t.length);
+          list = PackedList.replace(ArraySource.NEW, list, BASE, at, t, 0, t.length);
           model.set(index, text);
           assertThat(place(index)).isEqualTo(at);
         }
@@ -86,13 +87,13 @@ class PackedListTest {
         if (size > 0) {
           int count = 1 + random.nextInt(Math.min(size > 300 ? 50 : 2, size - index));
           int at = place(index);
-          list = PackedList.delete(list, BASE, at, count);
+          list = PackedList.delete(ArraySource.NEW, list, BASE, at, count);
           model.subList(index, index + count).clear();
           assertThat(PackedList.isElement(list, at)).isEqualTo(index < model.size());
         }
       }
       case 4 -> {
-        list = PackedList.append(list, BASE, t, 0, t.length, t, 0, t.length);
+        list = PackedList.append(ArraySource.NEW, list, BASE, t, 0, t.length, t, 0, t.length);
         model.add(text);
         model.add(text);
       }
@@ -155,7 +156,7 @@ class PackedListTest {
   @Test
   void findIgnoresSkippedElements() {
     for (String text : new String[] {"a", "b", "b", "a"}) {
-      list = PackedList.append(list, BASE, bytes(text), 0, 1);
+      list = PackedList.insert(ArraySource.NEW, list, BASE, PackedList.NONE, bytes(text), 0, 1);
     }
     int first = PackedList.first(list, BASE);
     assertThat(PackedList.find(list, first, 1, bytes("b"), 0, 1)).isEqualTo(place(2));
@@ -181,7 +182,7 @@ class PackedListTest {
     assertThat(PackedList.at(grown, 0, -elements)).isEqualTo(6);
     assertThat(PackedList.at(grown, 0, elements)).isEqualTo(PackedList.NONE);
     assertThat(PackedList.at(grown, 0, -elements - 1)).isEqualTo(PackedList.NONE);
-    byte[] more = PackedList.append(grown, 0, bytes("z"), 0, 1);
+    byte[] more = PackedList.insert(ArraySource.NEW, grown, 0, PackedList.NONE, bytes("z"), 0, 1);
     assertThat(PackedList.count(more, 0)).isEqualTo(elements + 1);
   }
 }
