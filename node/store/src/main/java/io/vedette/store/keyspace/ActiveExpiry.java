@@ -129,7 +129,7 @@ public final class ActiveExpiry {
         long expiresAtMs = segment.expiresAtMs(slot);
         if (expiresAtMs >= 0
             && expiresAtMs <= keyspace.nowMs()
-            && !keyspace.isPinned(segment.entryInBuffer(slot))) {
+            && !keyspace.isPinned(segment.headInBuffer(slot))) {
           due[dueCount++] = segment.copyKey(slot);
           continue;
         }
@@ -139,7 +139,7 @@ public final class ActiveExpiry {
         long fieldMs =
             segment.partlyExpiring == 0 ? Database.NO_EXPIRY : segment.earliestFieldExpiryMs(slot);
         if (FieldExpiryPolicy.isDue(fieldMs, keyspace.nowMs())
-            && !keyspace.isPinned(segment.entryInBuffer(slot))) {
+            && !keyspace.isPinned(segment.headInBuffer(slot))) {
           partlyDue.add(segment.copyKey(slot));
         } else if (fieldMs >= 0) {
           earliest = Math.min(earliest, fieldMs);

@@ -176,7 +176,7 @@ public final class Eviction {
           int slot = start + i & Segment.MASK;
           if (segment.isUsed(slot) && (!policy.onlyExpiring || segment.expiresAtMs(slot) >= 0)) {
             found++;
-            long rank = rank(segment.entryInBuffer(slot));
+            long rank = rank(segment.headInBuffer(slot));
             if (pool.wants(rank)) {
               pool.add(database.index(), segment.hash(table.seed, slot), rank);
             }
@@ -211,7 +211,7 @@ public final class Eviction {
     for (int slot = segment.nextTagMatch(hash, -1);
         slot >= 0;
         slot = segment.nextTagMatch(hash, slot)) {
-      Object entry = segment.entryInBuffer(slot);
+      Object entry = segment.headInBuffer(slot);
       long present = rank(entry);
       if (keyspace.isLocked(entry)) {
         lockedCandidates++;

@@ -1,5 +1,6 @@
 package io.vedette.store.keyspace.table;
 
+import io.vedette.store.keyspace.layout.ArraySource;
 import io.vedette.store.keyspace.layout.HeapLayout;
 import java.util.Arrays;
 
@@ -17,7 +18,7 @@ public abstract class EntrySlots {
   final long[] words;
   final SlabAllocator slabs;
 
-  /** The entries that are not in a slab. Unused elements are null. */
+  /** The entries that are not in a heap slab, and {@link OffHeapEntry} objects. Others are null. */
   Object[] objects = NO_OBJECTS;
 
   /** All elements of {@link #objects} before this index are in use. */
@@ -44,30 +45,66 @@ public abstract class EntrySlots {
     return SlabAllocator.length(address) != 0;
   }
 
-  private Object objectAt(long address) {
+  private Object storedAt(long address) {
     return objects[(int) SlabAllocator.cell(address)];
   }
 
-  /** Returns the entry of a used slot if it is an object; null if it is in a slab. */
+  /** Returns an entry that is not in a heap slab. If it is off-heap, it lacks the value. */
+  private Object objectAt(long address) {
+    Object stored = storedAt(address);
+    return stored instanceof OffHeapEntry offHeap ? offHeap.head() : stored;
+  }
+
+  /** Returns the entry of a used slot if it is an object; null if it is in any slab. */
   public final Object object(int slot) {
     long address = address(slot);
-    return isInSlab(address) ? null : objectAt(address);
+    return isInSlab(address) || storedAt(address) instanceof OffHeapEntry
+        ? null
+        : storedAt(address);
   }
 
   /** Returns the entry of a used slot. An entry in a slab is returned as a new copy. */
   public final Object entry(int slot) {
-    long address = address(slot);
-    return isInSlab(address)
-        ? slabs.read(address, new byte[SlabAllocator.length(address)])
-        : objectAt(address);
+    return read(address(slot), ArraySource.NEW);
   }
 
   /** Like {@link #entry}, but copies into a {@linkplain SlabAllocator#buffer shared buffer}. */
   public final Object entryInBuffer(int slot) {
+    return read(address(slot), slabs);
+  }
+
+  private Object read(long address, ArraySource arrays) {
+    if (isInSlab(address)) {
+      return slabs.read(address, arrays.buffer(SlabAllocator.length(address)));
+    }
+    Object stored = storedAt(address);
+    return stored instanceof OffHeapEntry offHeap
+        ? offHeap.read(arrays.buffer(offHeap.length()))
+        : stored;
+  }
+
+  /** Like {@link #entryInBuffer}, but only the key, the expiry and the access clock are valid. */
+  public final Object headInBuffer(int slot) {
     long address = address(slot);
-    return isInSlab(address)
-        ? slabs.read(address, slabs.buffer(SlabAllocator.length(address)))
-        : objectAt(address);
+    if (!isInSlab(address)) {
+      return objectAt(address);
+    }
+    int start = slabs.offset(address);
+    int length = PackedEntry.valueOffset(slabs.chunk(address), start) - start;
+    return slabs.read(address, slabs.buffer(length));
+  }
+
+  /** Returns the length of a used slot's entry; -1 if it is not packed. */
+  final int packedLength(int slot) {
+    long address = address(slot);
+    if (isInSlab(address)) {
+      return SlabAllocator.length(address);
+    }
+    Object stored = storedAt(address);
+    if (stored instanceof OffHeapEntry offHeap) {
+      return offHeap.length();
+    }
+    return stored instanceof byte[] packed ? packed.length : -1;
   }
 
   final boolean hasKey(int slot, byte[] key, int offset, int length) {
@@ -127,12 +164,8 @@ public abstract class EntrySlots {
 
   /** Returns the entry's last accounted size, without inspecting the value. */
   public final long accountedBytes(int slot) {
-    long address = address(slot);
-    if (isInSlab(address)) {
-      return HeapLayout.arrayBytes(SlabAllocator.length(address));
-    }
-    Object entry = objectAt(address);
-    return entry instanceof ObjectEntry object ? object.accountedBytes : Entry.memoryBytes(entry);
+    int length = packedLength(slot);
+    return length < 0 ? ((ObjectEntry) object(slot)).accountedBytes : HeapLayout.arrayBytes(length);
   }
 
   /** Loads the start of an entry into the CPU cache. The result has no meaning. */
@@ -157,6 +190,10 @@ public abstract class EntrySlots {
       slabs.write(address, packed);
       return address;
     }
+    return storeObject(slabs.offHeap.toStored(entry));
+  }
+
+  private long storeObject(Object stored) {
     int index = firstFreeObject;
     while (index < objects.length && objects[index] != null) {
       index++;
@@ -164,7 +201,7 @@ public abstract class EntrySlots {
     if (index == objects.length) {
       objects = Arrays.copyOf(objects, index + index / 2 + 2);
     }
-    objects[index] = entry;
+    objects[index] = stored;
     firstFreeObject = index + 1;
     return SlabAllocator.address(index, 0);
   }
@@ -175,9 +212,16 @@ public abstract class EntrySlots {
       slabs.release(address);
     } else {
       int index = (int) SlabAllocator.cell(address);
-      objects[index] = null;
+      replaceObject(index, null);
       firstFreeObject = Math.min(firstFreeObject, index);
     }
+  }
+
+  private void replaceObject(int index, Object stored) {
+    if (objects[index] instanceof OffHeapEntry offHeap) {
+      offHeap.cell().end();
+    }
+    objects[index] = stored;
   }
 
   /** Replaces the entry of a used slot, in the same cell if it has the same size class. */
@@ -191,7 +235,11 @@ public abstract class EntrySlots {
       slabs.write(address, packed);
       setAddress(slot, address);
     } else if (!isInSlab(old) && !SlabAllocator.accepts(entry)) {
-      objects[(int) SlabAllocator.cell(old)] = entry;
+      if (!(storedAt(old) instanceof OffHeapEntry offHeap
+          && OffHeapEntry.accepts(entry)
+          && offHeap.tryOverwrite((byte[]) entry))) {
+        replaceObject((int) SlabAllocator.cell(old), slabs.offHeap.toStored(entry));
+      }
     } else {
       setAddress(slot, store(entry));
       release(old);
@@ -204,6 +252,6 @@ public abstract class EntrySlots {
 
   /** Takes over an address of another segment of the same table, and returns the new address. */
   final long adopt(EntrySlots from, long address) {
-    return isInSlab(address) ? address : store(from.objectAt(address));
+    return isInSlab(address) ? address : storeObject(from.storedAt(address));
   }
 }

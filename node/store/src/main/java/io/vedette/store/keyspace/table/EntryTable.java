@@ -33,8 +33,8 @@ public final class EntryTable {
   private static final long EXPIRY_CLAMP_MS = 1L << 40;
 
   public final long seed;
-  public final SlabAllocator slabs = new SlabAllocator(this::onMoved);
   public final OffHeapStrings strings = new OffHeapStrings(this);
+  public final SlabAllocator slabs = new SlabAllocator(this::onMoved, strings);
 
   /** Maps hash prefixes to segments. Its length is 2^({@code 64 - shift}), at least 2. */
   private SplitArray<Segment> directory;
@@ -353,14 +353,14 @@ public final class EntryTable {
       if (partlyExpiring > 0 && object.value() instanceof PartlyExpiring value) {
         segmentOf(Entry.hash(seed, object)).noteExpiry(value.earliestExpiryMs());
       }
-    } else if (SlabAllocator.accepts(entry)) {
+    } else if (SlabAllocator.accepts(entry) || OffHeapEntry.accepts(entry)) {
       byte[] packed = (byte[]) entry;
       int offset = PackedEntry.keyOffset(packed);
       int length = PackedEntry.keyLength(packed);
       long hash = hash(packed, offset, length);
       Segment segment = segmentOf(hash);
       int slot = segment.find(hash, packed, offset, length);
-      if (slot < 0 || SlabAllocator.length(segment.address(slot)) != packed.length) {
+      if (slot < 0 || segment.packedLength(slot) != packed.length) {
         throw new IllegalStateException("the key was replaced while its entry was being changed");
       }
       segment.set(slot, packed);

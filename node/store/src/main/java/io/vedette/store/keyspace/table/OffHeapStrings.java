@@ -4,14 +4,17 @@ import io.vedette.offheap.PageMemory;
 import io.vedette.store.keyspace.value.StringSlabs;
 import io.vedette.store.keyspace.value.StringValue;
 
-/** Decides which strings of one {@link EntryTable} go into slabs, and frees its off-heap memory. */
+/**
+ * Decides which strings and packed collections of one {@link EntryTable} go into off-heap slabs, and
+ * frees its off-heap memory.
+ */
 public final class OffHeapStrings {
   /** Each slab has a partly empty block. This limits those blocks to a sixteenth of the table. */
   static final long TABLE_BYTES_PER_SLAB = 1 << 20;
 
   private final EntryTable table;
 
-  /** Null until a string needs it. */
+  /** Null until a value needs it. */
   private StringSlabs slabs;
 
   /** Whether the table has ever held a string with pages of its own. */
@@ -37,10 +40,24 @@ public final class OffHeapStrings {
     if (!belongsInSlab(bytes)) {
       return PackedEntry.ofBytes(table.slabs, key, offset, length, value, at, bytes, expiresAtMs);
     }
+    return Entry.of(key, offset, length, slabs().store(value, at, bytes), expiresAtMs);
+  }
+
+  private StringSlabs slabs() {
     if (slabs == null) {
       slabs = new StringSlabs();
     }
-    return Entry.of(key, offset, length, slabs.store(value, at, bytes), expiresAtMs);
+    return slabs;
+  }
+
+  /** Returns the object that a segment keeps for an entry that is too long for a heap slab. */
+  Object toStored(Object entry) {
+    if (!(entry instanceof byte[] packed)) {
+      return entry;
+    }
+    return OffHeapEntry.accepts(packed) && belongsInSlab(packed.length)
+        ? new OffHeapEntry(packed, slabs())
+        : table.slabs.unshared(packed);
   }
 
   /** See {@link StringSlabs#spareBytes}. */

@@ -194,9 +194,13 @@ public final class PackedEntry {
 
   /** Where the value starts; it goes to the end of the array. */
   public static int valueOffset(byte[] entry) {
-    int at = keyLengthAt(entry, 0);
-    int first = entry[at];
-    return first >= 0 ? at + 1 + first : keyOffset(entry) + keyLength(entry);
+    return valueOffset(entry, 0);
+  }
+
+  static int valueOffset(byte[] bytes, int start) {
+    int at = keyLengthAt(bytes, start);
+    int first = bytes[at];
+    return first >= 0 ? at + 1 + first : keyOffset(bytes, start) + keyLength(bytes, start);
   }
 
   /** Whether the value is stored as a number instead of as bytes. */
@@ -227,7 +231,7 @@ public final class PackedEntry {
   /** Returns the earliest expiry of a hash field, or {@link Entry#NO_EXPIRY}. */
   static long earliestFieldExpiryMs(byte[] bytes, int start) {
     return form(bytes, start).hasExpiringFields()
-        ? ExpiringListpack.earliestMs(bytes, keyOffset(bytes, start) + keyLength(bytes, start))
+        ? ExpiringListpack.earliestMs(bytes, valueOffset(bytes, start))
         : Entry.NO_EXPIRY;
   }
 

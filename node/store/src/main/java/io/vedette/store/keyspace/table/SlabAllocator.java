@@ -29,11 +29,16 @@ public final class SlabAllocator implements ArraySource {
   private static final int MIN_STEP_BITS = 2;
 
   private final EntrySlab[] slabs = new EntrySlab[sizeClass(MAX_ENTRY_BYTES) + 1];
-  private final byte[][] buffers = new byte[MAX_ENTRY_BYTES + 1][];
+  private final byte[][] buffers = new byte[OffHeapEntry.MAX_BYTES + 1][];
   private final EntrySlab.MoveListener listener;
+
+  /** Stores the entries that are too long for these slabs. */
+  final OffHeapStrings offHeap;
+
   private long bufferBytes = (long) Long.BYTES * buffers.length;
 
-  SlabAllocator(EntrySlab.MoveListener listener) {
+  SlabAllocator(EntrySlab.MoveListener listener, OffHeapStrings offHeap) {
+    this.offHeap = offHeap;
     this.listener = listener;
   }
 
@@ -93,19 +98,19 @@ public final class SlabAllocator implements ArraySource {
     System.arraycopy(entry, 0, chunk(address), offset(address), length(address));
   }
 
-  /** Copies an entry into an array of its length, and returns the array. */
+  /** Fills an array with an entry or with its start, and returns the array. */
   byte[] read(long address, byte[] into) {
     System.arraycopy(chunk(address), offset(address), into, 0, into.length);
     return into;
   }
 
   /**
-   * Returns an array of this length with any content. The array is shared between calls if a slab
-   * would copy it, and new otherwise.
+   * Returns an array of this length with any content. The array is shared between calls if an
+   * entry of that length can fit a cell on or off the heap, and new otherwise.
    */
   @Override
   public byte[] buffer(int length) {
-    if (length > MAX_ENTRY_BYTES) {
+    if (length >= buffers.length) {
       return new byte[length];
     }
     if (buffers[length] == null) {
@@ -113,6 +118,11 @@ public final class SlabAllocator implements ArraySource {
       bufferBytes += HeapLayout.arrayBytes(length);
     }
     return buffers[length];
+  }
+
+  /** Returns a copy of the array if it is a {@link #buffer}; otherwise the array itself. */
+  byte[] unshared(byte[] array) {
+    return array.length < buffers.length && array == buffers[array.length] ? array.clone() : array;
   }
 
   /** Returns the size of all cells, used or not. */

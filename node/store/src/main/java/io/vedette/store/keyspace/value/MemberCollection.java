@@ -11,8 +11,8 @@ import io.vedette.store.keyspace.layout.ArraySource;
  * no heap objects, so its deletion leaves no garbage. Neither step is ever undone.
  */
 public abstract class MemberCollection extends PackableValue {
-  /** The longest listpack of a converted collection. It leaves room for a key in a slab cell. */
-  private static final int MAX_PACKED_BYTES = 1200;
+  /** The longest listpack of a converted collection. It leaves room for a key in an off-heap cell. */
+  private static final int MAX_PACKED_BYTES = 2400;
 
   /** Lookups are linear, and a change of a score also moves its member. */
   private static final int MAX_PACKED_FIELDS = 24;

@@ -79,6 +79,11 @@ public final class StringValue implements Value {
     return true;
   }
 
+  /** Copies the content, which must be in a slab, to the start of an array. */
+  public void readCell(byte[] into) {
+    ((StringSlab) content).read(cell, 0, into, 0, length);
+  }
+
   /** Moves the content to the heap if it is in a slab. */
   public void leaveSlab() {
     if (isInSlab()) {

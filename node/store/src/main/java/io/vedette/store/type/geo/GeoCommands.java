@@ -62,7 +62,7 @@ public final class GeoCommands {
 
   private static void add(
       Execution x, long[] scores, int first, boolean nx, boolean xx, boolean ch) {
-    ZSetValue set = x.findForWrite(KEY, ZSetValue.KIND);
+    ZSetValue set = x.findForWriteInBuffer(KEY, ZSetValue.KIND);
     if (set == null && xx) {
       x.reply().integer(0);
       return;
@@ -108,7 +108,7 @@ public final class GeoCommands {
   }
 
   private static void positions(Execution x) {
-    ZSetValue set = x.find(KEY, ZSetValue.KIND);
+    ZSetValue set = x.findInBuffer(KEY, ZSetValue.KIND);
     ReplyBuffer reply = x.reply();
     reply.array(x.argumentCount() - FIRST);
     for (int i = FIRST; i < x.argumentCount(); i++) {
@@ -122,7 +122,7 @@ public final class GeoCommands {
   }
 
   private static void hashes(Execution x) {
-    ZSetValue set = x.find(KEY, ZSetValue.KIND);
+    ZSetValue set = x.findInBuffer(KEY, ZSetValue.KIND);
     x.reply().array(x.argumentCount() - FIRST);
     for (int i = FIRST; i < x.argumentCount(); i++) {
       Position at = set == null ? null : position(x, set, i);
@@ -149,7 +149,7 @@ public final class GeoCommands {
       throw CommandError.SYNTAX;
     }
     double unitM = x.argumentCount() > UNIT ? GeoArguments.unitM(x, UNIT) : 1;
-    ZSetValue set = x.find(KEY, ZSetValue.KIND);
+    ZSetValue set = x.findInBuffer(KEY, ZSetValue.KIND);
     Position from = set == null ? null : position(x, set, FIRST);
     Position to = from == null ? null : position(x, set, FIRST + 1);
     if (to == null) {

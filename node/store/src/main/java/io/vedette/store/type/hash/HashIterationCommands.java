@@ -53,7 +53,7 @@ final class HashIterationCommands {
 
   static void scan(Execution x) {
     long cursor = ScanOptions.cursor(x, CURSOR);
-    HashValue hash = x.find(KEY, HashValue.KIND);
+    HashValue hash = x.findInBuffer(KEY, HashValue.KIND);
     ExpiringHash due = HashLookup.ifDue(x, hash);
     if (hash == null) {
       ScanOptions.replyEmpty(x.reply());

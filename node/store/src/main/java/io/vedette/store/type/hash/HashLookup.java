@@ -39,7 +39,7 @@ final class HashLookup {
 
   /** Returns a hash for reading all fields; null if the key is missing. */
   static HashValue allFields(Execution x) {
-    return liveFields(x, x.find(KEY, HashValue.KIND));
+    return liveFields(x, x.findInBuffer(KEY, HashValue.KIND));
   }
 
   /**
@@ -47,7 +47,7 @@ final class HashLookup {
    * sample would have to iterate over all of them.
    */
   static HashValue forSampling(Execution x) {
-    HashValue hash = x.find(KEY, HashValue.KIND);
+    HashValue hash = x.findInBuffer(KEY, HashValue.KIND);
     long before = Long.MAX_VALUE;
     while (ifDue(x, hash) != null && hash.elements() < before) {
       before = hash.elements();

@@ -27,7 +27,7 @@ public final class SetCommands {
   }
 
   private static SetValue find(Execution x) {
-    return x.find(KEY, SetValue.KIND);
+    return x.findInBuffer(KEY, SetValue.KIND);
   }
 
   private static boolean contains(Execution x, SetValue set, int argument) {
@@ -35,7 +35,7 @@ public final class SetCommands {
   }
 
   private static void sismember(Execution x) {
-    x.reply().integer(contains(x, x.findInBuffer(KEY, SetValue.KIND), MEMBER) ? 1 : 0);
+    x.reply().integer(contains(x, find(x), MEMBER) ? 1 : 0);
   }
 
   private static void smismember(Execution x) {

@@ -36,7 +36,7 @@ final class SetRandomCommands {
       return;
     }
     long count = x.integerAtLeast(COUNT, 0, "ERR value is out of range, must be positive");
-    SetValue set = x.findForWrite(KEY, SetValue.KIND);
+    SetValue set = x.findForWriteInBuffer(KEY, SetValue.KIND);
     if (set == null || count == 0) {
       x.reply().set(0);
     } else if (count >= set.elements()) {
@@ -47,7 +47,7 @@ final class SetRandomCommands {
   }
 
   private static void popOne(Execution x) {
-    SetValue set = x.findForWrite(KEY, SetValue.KIND);
+    SetValue set = x.findForWriteInBuffer(KEY, SetValue.KIND);
     if (set == null) {
       x.reply().nullBulk();
       return;
@@ -123,7 +123,7 @@ final class SetRandomCommands {
       return;
     }
     long count = RandomSample.count(x, COUNT);
-    SetValue set = x.find(KEY, SetValue.KIND);
+    SetValue set = x.findInBuffer(KEY, SetValue.KIND);
     if (set == null || count == 0) {
       x.reply().array(0);
     } else if (count < 0) {
@@ -134,7 +134,7 @@ final class SetRandomCommands {
   }
 
   private static void oneMember(Execution x) {
-    SetValue set = x.find(KEY, SetValue.KIND);
+    SetValue set = x.findInBuffer(KEY, SetValue.KIND);
     if (set == null) {
       x.reply().nullBulk();
     } else {

@@ -38,7 +38,7 @@ final class ZPopCommands {
     if (counted) {
       count = x.integerAtLeast(COUNT, 0, "ERR value is out of range, must be positive");
     }
-    ZSetValue set = x.findForWrite(KEY, ZSetValue.KIND);
+    ZSetValue set = x.findForWriteInBuffer(KEY, ZSetValue.KIND);
     if (set == null || count == 0) {
       x.reply().array(0);
       return;
@@ -72,7 +72,7 @@ final class ZPopCommands {
     int timeout = x.argumentCount() - 1;
     long timeoutMs = BlockTimeout.ofSeconds(x, timeout);
     for (int key = KEY; key < timeout; key++) {
-      ZSetValue set = x.findForWrite(key, ZSetValue.KIND);
+      ZSetValue set = x.findForWriteInBuffer(key, ZSetValue.KIND);
       if (set != null) {
         x.reply().array(3);
         x.reply().bulk(x.bytes(), x.offset(key), x.length(key));
@@ -115,7 +115,7 @@ final class ZPopCommands {
   private static boolean mPop(Execution x, PopRequest request) {
     boolean highest = request.atSecondEnd();
     for (int key = request.firstKey(); key < request.firstKey() + request.keys(); key++) {
-      ZSetValue set = x.findForWrite(key, ZSetValue.KIND);
+      ZSetValue set = x.findForWriteInBuffer(key, ZSetValue.KIND);
       if (set != null) {
         int taken = (int) Math.min(request.count(), set.elements());
         x.reply().array(2);

@@ -23,7 +23,7 @@ final class ZRemoveRangeCommands {
   }
 
   private static void remove(Execution x, ElementRange range) {
-    ZSetValue set = x.findForWrite(KEY, ZSetValue.KIND);
+    ZSetValue set = x.findForWriteInBuffer(KEY, ZSetValue.KIND);
     RankRange ranks = set == null ? RankRange.NOTHING : range.in(set);
     if (ranks.size() > 0) {
       set.remove(ranks);

@@ -34,7 +34,7 @@ public final class ZSetCommands {
   }
 
   static ZSetValue find(Execution x) {
-    return x.find(KEY, ZSetValue.KIND);
+    return x.findInBuffer(KEY, ZSetValue.KIND);
   }
 
   private static void card(Execution x) {
@@ -57,7 +57,7 @@ public final class ZSetCommands {
   }
 
   private static void score(Execution x) {
-    replyScore(x.reply(), score(x, x.findInBuffer(KEY, ZSetValue.KIND), MEMBER));
+    replyScore(x.reply(), score(x, find(x), MEMBER));
   }
 
   private static void mScore(Execution x) {
