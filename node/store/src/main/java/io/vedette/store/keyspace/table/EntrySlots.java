@@ -227,6 +227,12 @@ public abstract class EntrySlots {
   /** Replaces the entry of a used slot, in the same cell if it has the same size class. */
   final void set(int slot, Object entry) {
     long old = address(slot);
+    if (!isInSlab(old)
+        && storedAt(old) instanceof OffHeapEntry offHeap
+        && entry instanceof byte[] packed
+        && offHeap.tryOverwrite(packed)) {
+      return;
+    }
     if (isInSlab(old)
         && entry instanceof byte[] packed
         && SlabAllocator.sizeClass(packed.length)
@@ -235,11 +241,7 @@ public abstract class EntrySlots {
       slabs.write(address, packed);
       setAddress(slot, address);
     } else if (!isInSlab(old) && !SlabAllocator.accepts(entry)) {
-      if (!(storedAt(old) instanceof OffHeapEntry offHeap
-          && OffHeapEntry.accepts(entry)
-          && offHeap.tryOverwrite((byte[]) entry))) {
-        replaceObject((int) SlabAllocator.cell(old), slabs.offHeap.toStored(entry));
-      }
+      replaceObject((int) SlabAllocator.cell(old), slabs.offHeap.toStored(entry));
     } else {
       setAddress(slot, store(entry));
       release(old);

@@ -17,17 +17,17 @@ record OffHeapEntry(byte[] head, StringValue cell) {
   /** The longest entry. Every command copies all of it. */
   static final int MAX_BYTES = 2560;
 
-  /**
-   * Whether the entry is a listpack of a suitable length. A search of an intset costs less than its
-   * copy, and active expiry reads the TTLs of fields in place.
-   */
   static boolean accepts(Object entry) {
     return entry instanceof byte[] packed
         && packed.length > SlabAllocator.MAX_ENTRY_BYTES
         && packed.length <= MAX_BYTES
-        && !PackedEntry.isString(packed)
-        && PackedEntry.form(packed) != PackedForm.INTEGER_SET
-        && !PackedEntry.form(packed).hasExpiringFields();
+        && hasSuitableForm(packed);
+  }
+
+  /** A search of an intset costs less than its copy, and expiry reads field TTLs in place. */
+  private static boolean hasSuitableForm(byte[] entry) {
+    PackedForm form = PackedEntry.form(entry);
+    return form != PackedForm.STRING && form != PackedForm.INTEGER_SET && !form.hasExpiringFields();
   }
 
   OffHeapEntry(byte[] entry, StringSlabs slabs) {
@@ -47,8 +47,9 @@ record OffHeapEntry(byte[] head, StringValue cell) {
 
   /** Replaces the entry in place; returns false if the new one needs another head or cell. */
   boolean tryOverwrite(byte[] entry) {
-    if (PackedEntry.valueOffset(entry) != head.length
-        || !cell.overwriteCell(entry, 0, entry.length)) {
+    if (!hasSuitableForm(entry)
+        || PackedEntry.valueOffset(entry) != head.length
+        || !cell.overwriteRoomyCell(entry, 0, entry.length)) {
       return false;
     }
     System.arraycopy(entry, 0, head, 0, head.length);

@@ -7,18 +7,18 @@ import io.vedette.store.keyspace.layout.ArraySource;
  *
  * <p>A collection is <i>converted</i> when Redis would make it a hash table or a skip list. That
  * changes {@code OBJECT ENCODING} and the RDB type. It is <i>unpacked</i> into a table only when it
- * is converted and also has too many elements or bytes for a slab cell. Until then, it consists of
- * no heap objects, so its deletion leaves no garbage. Neither step is ever undone.
+ * is converted and also has too many elements or bytes for a slab cell. Until then, it stays in a
+ * cell that is reused in place, so its deletion leaves little or no garbage. Neither step is ever
+ * undone.
  */
 public abstract class MemberCollection extends PackableValue {
-  /** The longest listpack of a converted collection. It leaves room for a key in an off-heap cell. */
-  private static final int MAX_PACKED_BYTES = 2400;
-
-  /** Lookups are linear, and a change of a score also moves its member. */
-  private static final int MAX_PACKED_FIELDS = 24;
-
-  private static final int MAX_PACKED_MEMBERS = 16;
-  private static final int MAX_PACKED_SCORES = 8;
+  // The limits of converted collections that are packed. Lookups are linear and commands copy the
+  // whole listpack, so a table is faster beyond them. The lengths leave room for a key in a cell.
+  private static final int MAX_HASH_FIELDS = 24;
+  private static final int MAX_HASH_BYTES = 2400;
+  private static final int MAX_SET_MEMBERS = 16;
+  private static final int MAX_SORTED_SET_MEMBERS = 8;
+  private static final int MAX_SET_BYTES = 1200;
 
   private PackedForm form;
   private ArraySource arrays = ArraySource.NEW;
@@ -63,13 +63,11 @@ public abstract class MemberCollection extends PackableValue {
 
   /** Whether a converted collection of this size is packed. */
   protected static boolean fitsCell(ValueType type, long elements, long bytes) {
-    int maxElements =
-        switch (type) {
-          case HASH -> MAX_PACKED_FIELDS;
-          case SET -> MAX_PACKED_MEMBERS;
-          default -> MAX_PACKED_SCORES;
-        };
-    return elements <= maxElements && bytes <= MAX_PACKED_BYTES;
+    return switch (type) {
+      case HASH -> elements <= MAX_HASH_FIELDS && bytes <= MAX_HASH_BYTES;
+      case SET -> elements <= MAX_SET_MEMBERS && bytes <= MAX_SET_BYTES;
+      default -> elements <= MAX_SORTED_SET_MEMBERS && bytes <= MAX_SET_BYTES;
+    };
   }
 
   /** Converts the collection, which is expected to reach at least this many elements. */

@@ -68,9 +68,19 @@ public final class StringValue implements Value {
 
   /** Replaces the content within its cell; returns false if it has no cell of the right size. */
   public boolean overwriteCell(byte[] source, int offset, int count) {
-    if (!(content instanceof StringSlab slab)
-        || !StringSlabs.accepts(count)
-        || StringSlabs.cellBytes(count) != slab.cellBytes) {
+    return StringSlabs.accepts(count)
+        && content instanceof StringSlab slab
+        && StringSlabs.cellBytes(count) == slab.cellBytes
+        && overwriteRoomyCell(source, offset, count);
+  }
+
+  /**
+   * Like {@link #overwriteCell} for content that is in a slab, but also keeps a cell of which up to
+   * a quarter stays unused. A value whose length goes up and down then stops changing slabs.
+   */
+  public boolean overwriteRoomyCell(byte[] source, int offset, int count) {
+    StringSlab slab = (StringSlab) content;
+    if (count > slab.cellBytes || count < slab.cellBytes - slab.cellBytes / 4) {
       return false;
     }
     slab.write(cell, source, offset, count);

@@ -16,6 +16,7 @@ import io.vedette.store.type.hash.HashValue;
 import io.vedette.testkit.Seeds;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -83,6 +84,10 @@ class OffHeapCollectionsTest {
   @Test
   void commandsReplyAsWithCollectionsOnTheHeap() {
     CommandRunner onHeap = runner();
+    for (CommandRunner each : List.of(redis, onHeap)) {
+      each.keyspace().limits().setMaxListpackValue = 1_000;
+      each.keyspace().limits().zsetMaxListpackValue = 1_000;
+    }
     long emptyBytes = database.memoryBytes();
     for (int i = 0; i < 5_000; i++) {
       String command = randomCommand();
@@ -118,6 +123,17 @@ class OffHeapCollectionsTest {
       assertThat(redis.run("HGET k" + i + " id")).endsWith(" " + i);
       redis.run(command.formatted("k" + i));
     }
+    assertOnlyTheBufferIsLeft();
+  }
+
+  @Test
+  void aSlightlyShorterValueKeepsItsCell() {
+    redis.run("HSET k f " + "v".repeat(1_400));
+    long beforeBytes = spareBytes();
+    redis.run("HSET k f " + "w".repeat(1_200));
+    assertThat(spareBytes()).isEqualTo(beforeBytes + 200);
+    assertThat(redis.run("HGET k f")).isEqualTo("$1200 " + "w".repeat(1_200));
+    redis.run("HSET k f " + "v".repeat(900));
     assertOnlyTheBufferIsLeft();
   }
 
