@@ -1,5 +1,6 @@
 package io.vedette.store.keyspace.table;
 
+import io.vedette.store.keyspace.layout.ArraySource;
 import io.vedette.store.keyspace.layout.HeapLayout;
 
 /**
@@ -10,7 +11,7 @@ import io.vedette.store.keyspace.layout.HeapLayout;
  * <p>An address holds an entry's length and its cell. It is never zero in its length bits, and only
  * the entry's slot keeps it. Commands get copies, so they cannot hold an outdated address.
  */
-public final class SlabAllocator {
+public final class SlabAllocator implements ArraySource {
   /**
    * The longest entry in a slab: a 1 kB value plus its key. Copying a longer one costs more than
    * letting the garbage collector trace it.
@@ -28,11 +29,16 @@ public final class SlabAllocator {
   private static final int MIN_STEP_BITS = 2;
 
   private final EntrySlab[] slabs = new EntrySlab[sizeClass(MAX_ENTRY_BYTES) + 1];
-  private final byte[][] buffers = new byte[MAX_ENTRY_BYTES + 1][];
+  private final byte[][] buffers = new byte[OffHeapEntry.MAX_BYTES + 1][];
   private final EntrySlab.MoveListener listener;
+
+  /** Stores the entries that are too long for these slabs. */
+  final OffHeapStrings offHeap;
+
   private long bufferBytes = (long) Long.BYTES * buffers.length;
 
-  SlabAllocator(EntrySlab.MoveListener listener) {
+  SlabAllocator(EntrySlab.MoveListener listener, OffHeapStrings offHeap) {
+    this.offHeap = offHeap;
     this.listener = listener;
   }
 
@@ -92,18 +98,19 @@ public final class SlabAllocator {
     System.arraycopy(entry, 0, chunk(address), offset(address), length(address));
   }
 
-  /** Copies an entry into an array of its length, and returns the array. */
+  /** Fills an array with an entry or with its start, and returns the array. */
   byte[] read(long address, byte[] into) {
     System.arraycopy(chunk(address), offset(address), into, 0, into.length);
     return into;
   }
 
   /**
-   * Returns an array of this length with any content. The array is shared between calls if a slab
-   * would copy it, and new otherwise.
+   * Returns an array of this length with any content. The array is shared between calls if an
+   * entry of that length can fit a cell on or off the heap, and new otherwise.
    */
-  byte[] buffer(int length) {
-    if (length > MAX_ENTRY_BYTES) {
+  @Override
+  public byte[] buffer(int length) {
+    if (length >= buffers.length) {
       return new byte[length];
     }
     if (buffers[length] == null) {
@@ -111,6 +118,11 @@ public final class SlabAllocator {
       bufferBytes += HeapLayout.arrayBytes(length);
     }
     return buffers[length];
+  }
+
+  /** Returns a copy of the array if it is a {@link #buffer}; otherwise the array itself. */
+  byte[] unshared(byte[] array) {
+    return array.length < buffers.length && array == buffers[array.length] ? array.clone() : array;
   }
 
   /** Returns the size of all cells, used or not. */

@@ -27,7 +27,7 @@ public final class SetCommands {
   }
 
   private static SetValue find(Execution x) {
-    return x.find(KEY, SetValue.KIND);
+    return x.findInBuffer(KEY, SetValue.KIND);
   }
 
   private static boolean contains(Execution x, SetValue set, int argument) {

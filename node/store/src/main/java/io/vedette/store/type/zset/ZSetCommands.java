@@ -34,7 +34,7 @@ public final class ZSetCommands {
   }
 
   static ZSetValue find(Execution x) {
-    return x.find(KEY, ZSetValue.KIND);
+    return x.findInBuffer(KEY, ZSetValue.KIND);
   }
 
   private static void card(Execution x) {
