@@ -5,8 +5,8 @@ import io.vedette.store.keyspace.value.StringSlabs;
 import io.vedette.store.keyspace.value.StringValue;
 
 /**
- * Decides which strings and packed collections of one {@link EntryTable} go into off-heap slabs, and
- * frees its off-heap memory.
+ * Decides which strings and packed collections of one {@link EntryTable} go into off-heap slabs,
+ * and frees its off-heap memory.
  */
 public final class OffHeapStrings {
   /** Each slab has a partly empty block. This limits those blocks to a sixteenth of the table. */

@@ -105,8 +105,8 @@ public final class SlabAllocator implements ArraySource {
   }
 
   /**
-   * Returns an array of this length with any content. The array is shared between calls if an
-   * entry of that length can fit a cell on or off the heap, and new otherwise.
+   * Returns an array of this length with any content. The array is shared between calls if an entry
+   * of that length can fit a cell on or off the heap, and new otherwise.
    */
   @Override
   public byte[] buffer(int length) {
