@@ -165,6 +165,10 @@ public final class HeapGovernor {
     if (isNearLimit && nowMs - nearLimitSinceMs >= MAX_LIMIT_WAIT_MS) {
       writes = Writes.FAIL;
     }
+    // Live memory near the limit must not slow down the commands that would free it.
+    boolean mustStall =
+        freeBytes + usage.heapBytes() - usage.objectBytes() < LIMIT_MARGIN_BYTES
+            && usage.objectBytes() > sample.history.oldGenerationBytes() + LIMIT_MARGIN_BYTES;
     Urgency collection = Urgency.NONE;
     if (isOverBudget && nowMs - overBudgetSinceMs >= YOUNG_COLLECTION_MS
         || usage.canShrink() && wouldFillUp(sample.history, maxObjectBytes - usage.objectBytes())) {
@@ -177,7 +181,7 @@ public final class HeapGovernor {
         collection,
         writes,
         freeBytes,
-        freeBytes + usage.heapBytes() - usage.objectBytes() < LIMIT_MARGIN_BYTES,
+        mustStall,
         maxObjectBytes,
         maxValueBytes,
         overBudgetSinceMs,

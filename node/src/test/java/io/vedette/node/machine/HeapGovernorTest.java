@@ -170,6 +170,8 @@ class HeapGovernorTest {
     assertThat(verdict.collection()).isNotEqualTo(Urgency.NONE);
     assertThat(verdict.mustStall()).as("the heap has room for garbage").isFalse();
     assertThat(decide(360, 360, 21).mustStall()).isTrue();
+    oldGeneration = 350;
+    assertThat(decide(360, 360, 21).mustStall()).as("the objects are alive").isFalse();
     assertThat(decide(60, 30, 21).writes()).isEqualTo(Writes.PROCEED);
   }
 

@@ -28,8 +28,11 @@ public final class SlabAllocator implements ArraySource {
 
   private static final int MIN_STEP_BITS = 2;
 
+  /** The longer entries share this many buffers, because one for each length would take 2.5 MB. */
+  private static final int LONG_BUFFERS = 64;
+
   private final EntrySlab[] slabs = new EntrySlab[sizeClass(MAX_ENTRY_BYTES) + 1];
-  private final byte[][] buffers = new byte[OffHeapEntry.MAX_BYTES + 1][];
+  private final byte[][] buffers = new byte[MAX_ENTRY_BYTES + LONG_BUFFERS + 1][];
   private final EntrySlab.MoveListener listener;
 
   /** Stores the entries that are too long for these slabs. */
@@ -110,19 +113,26 @@ public final class SlabAllocator implements ArraySource {
    */
   @Override
   public byte[] buffer(int length) {
-    if (length >= buffers.length) {
+    if (length > OffHeapEntry.MAX_BYTES) {
       return new byte[length];
     }
-    if (buffers[length] == null) {
-      buffers[length] = new byte[length];
-      bufferBytes += HeapLayout.arrayBytes(length);
+    int index = bufferIndex(length);
+    byte[] old = buffers[index];
+    if (old == null || old.length != length) {
+      buffers[index] = new byte[length];
+      bufferBytes +=
+          HeapLayout.arrayBytes(length) - (old == null ? 0 : HeapLayout.arrayBytes(old.length));
     }
-    return buffers[length];
+    return buffers[index];
+  }
+
+  private static int bufferIndex(int length) {
+    return length <= MAX_ENTRY_BYTES ? length : MAX_ENTRY_BYTES + 1 + length % LONG_BUFFERS;
   }
 
   /** Returns a copy of the array if it is a {@link #buffer}; otherwise the array itself. */
   byte[] unshared(byte[] array) {
-    return array.length < buffers.length && array == buffers[array.length] ? array.clone() : array;
+    return array == buffers[bufferIndex(array.length)] ? array.clone() : array;
   }
 
   /** Returns the size of all cells, used or not. */

@@ -1,5 +1,7 @@
 package io.vedette.store.type.zset;
 
+import io.vedette.store.command.Effects;
+
 /**
  * Elements of consecutive ranks.
  *
@@ -40,5 +42,10 @@ record RankRange(int from, int until) {
     return fromEnd
         ? new RankRange(until - (int) offset - taken, until - (int) offset)
         : new RankRange(from + (int) offset, from + (int) offset + taken);
+  }
+
+  /** Appends the start and stop arguments that select this range. */
+  void appendTo(Effects command) {
+    command.arg(size() == 0 ? 1 : from).arg(size() == 0 ? 0 : until - 1);
   }
 }

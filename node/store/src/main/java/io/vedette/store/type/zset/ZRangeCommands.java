@@ -152,9 +152,11 @@ final class ZRangeCommands {
     if (source != null) {
       RankRange ranks = request.in(source);
       new WorkingMemory(x).addElements(source, ranks.size());
+      if (request.by == By.LEX && source.hasMixedScores()) {
+        ranks.appendTo(x.effects().command(5).arg("ZRANGESTORE").arg(x, TARGET).arg(x, SOURCE));
+      }
       // As in Redis, only rank ranges are presized. Otherwise the result starts as a listpack,
-      // which
-      // loses the sign of zero.
+      // which loses the sign of zero.
       if (request.by == By.RANK && ranks.size() > x.limits().zsetMaxListpackEntries) {
         result.convert(ranks.size());
       }

@@ -26,6 +26,9 @@ final class ZRemoveRangeCommands {
     ZSetValue set = x.findForWriteInBuffer(KEY, ZSetValue.KIND);
     RankRange ranks = set == null ? RankRange.NOTHING : range.in(set);
     if (ranks.size() > 0) {
+      if (range instanceof LexRange && set.hasMixedScores()) {
+        ranks.appendTo(x.effects().command(4).arg("ZREMRANGEBYRANK").arg(x, KEY));
+      }
       set.remove(ranks);
       ZSetWriteCommands.removed(x, set, x.spec().name(), ranks.size());
     }

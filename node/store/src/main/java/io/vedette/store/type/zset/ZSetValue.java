@@ -250,6 +250,12 @@ public final class ZSetValue extends MemberCollection {
     return count;
   }
 
+  /** Whether the scores differ. A lexicographic range then depends on the storage. */
+  boolean hasMixedScores() {
+    ZSetCursor first = all();
+    return first.next() && countBelow(first.score(), true) < elements();
+  }
+
   /** Counts the members below, or up to, a string. Valid only if all scores are equal. */
   int countBelow(byte[] limit, int offset, int length, boolean orEqual) {
     int maximum = orEqual ? 0 : -1;

@@ -85,6 +85,18 @@ class ZSetCommandsTest {
         .isEqualTo("-ERR min or max not valid string range item");
   }
 
+  /** Its result depends on the storage, which can differ on a replica. */
+  @Test
+  void aLexicographicRangeOfMixedScoresIsReplicatedByRank() {
+    redis.run("ZADD z 1 a 2 z 3 b 4 c 5 d");
+    assertThat(redis.run("ZRANGESTORE y z - [m BYLEX")).isEqualTo(":1");
+    assertThat(redis.effects()).isEqualTo("ZRANGESTORE y z 0 0");
+    assertThat(redis.run("ZRANGESTORE y z - (a BYLEX")).isEqualTo(":0");
+    assertThat(redis.effects()).isEqualTo("ZRANGESTORE y z 1 0");
+    assertThat(redis.run("ZREMRANGEBYLEX z - [m")).isEqualTo(":1");
+    assertThat(redis.effects()).isEqualTo("ZREMRANGEBYRANK z 0 0");
+  }
+
   @Test
   void zdiffSubtractsManySmallSetsFromALargeOne() {
     StringBuilder others = new StringBuilder();
