@@ -12,8 +12,8 @@ import java.util.List;
 public final class BufferedEffects {
   private static final int PIECE_BYTES = 16 * 1024;
 
-  /** On a small heap, ZGC rounds an array above 256 KiB up to 2 MiB. */
-  private static final int LARGE_PIECE_BYTES = 64 * 1024;
+  /** The log takes over the pieces of this size, because a large transaction does not fit twice. */
+  private static final int LARGE_PIECE_BYTES = ReplicationLog.CHUNK_BYTES;
 
   /** Consecutive writes to the same database. */
   private static final class Run {
@@ -125,12 +125,16 @@ public final class BufferedEffects {
       }
       for (long left = run.bytes; left > 0; ) {
         if (at == pieces.get(piece).length) {
-          // The log now has this piece, and a large transaction does not fit twice.
+          // A piece that was copied is garbage now.
           pieces.set(piece++, first);
           at = 0;
         }
         int part = (int) Math.min(left, pieces.get(piece).length - at);
-        log.appendRaw(pieces.get(piece), at, part);
+        if (part == LARGE_PIECE_BYTES) {
+          log.adopt(pieces.get(piece));
+        } else {
+          log.appendRaw(pieces.get(piece), at, part);
+        }
         at += part;
         left -= part;
       }

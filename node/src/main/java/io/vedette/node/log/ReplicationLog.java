@@ -360,6 +360,18 @@ public final class ReplicationLog {
     }
   }
 
+  /** Appends a full array of {@link #CHUNK_BYTES}, which then belongs to this log. */
+  void adopt(byte[] array) {
+    if (tail.bytes == EMPTY_BUFFER) {
+      tail.start += array.length;
+      return;
+    }
+    trim(CHUNK_BYTES);
+    usedArrays++;
+    add(new LogChunk(array, null, 0, tail.end()));
+    tail.length = array.length;
+  }
+
   /** Appends a large value to the stream without copying it. */
   public void appendRaw(PagedBytes pages) {
     LogChunk last = tail;

@@ -230,6 +230,28 @@ class ReplicationLogTest {
   }
 
   @Test
+  void aLargeTransactionEntersTheLogWithoutASecondCopy() {
+    ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    ReplicationLog plain = new ReplicationLog(ReplicationLog.MIN_BACKLOG_BYTES, 0);
+    LogReader expected = plain.read(0);
+    LogReader reader = log.read(0);
+    log.beginTransaction();
+    for (int i = 0; i < 100_000; i++) {
+      byte[] write = ("w".repeat(100) + i).getBytes(StandardCharsets.US_ASCII);
+      log.append(i / 40_000, write, 0, write.length);
+      plain.append(i / 40_000, write, 0, write.length);
+    }
+
+    long allocatedBytes = thread.getCurrentThreadAllocatedBytes();
+    log.endTransaction();
+
+    assertThat(thread.getCurrentThreadAllocatedBytes() - allocatedBytes).isLessThan(1 << 20);
+    assertThat(log.memoryBytes()).isBetween(log.offset(), log.offset() + (1 << 20));
+    String transaction = "*1\r\n$5\r\nMULTI\r\n" + readAll(expected) + "*1\r\n$4\r\nEXEC\r\n";
+    assertThat(readAll(reader).equals(transaction)).isTrue();
+  }
+
+  @Test
   void largeValuesAreLoggedIntactInATransaction() {
     byte[] value = new byte[2_000_000];
     Arrays.fill(value, (byte) 'v');

@@ -41,6 +41,9 @@ final class ScriptMemoryGuard {
 
   private static final long CHECK_EVERY_BYTES = 1 << 20;
 
+  /** The room below the memory limit for saving and replicating the script's writes. */
+  private static final long LIMIT_MARGIN_BYTES = 16L << 20;
+
   /** A suspended script waits this long before it looks for freed memory among the garbage. */
   private static final long COLLECT_AFTER_MS = 1_000;
 
@@ -178,7 +181,7 @@ final class ScriptMemoryGuard {
   private boolean checkDataExceeded(long bytes) {
     long grownBytes = grownBytes();
     return grownBytes / 2 > limitBytes()
-        || grownBytes >= stepBytes() && !ledger.checkLimit(bytes + CHECK_EVERY_BYTES);
+        || grownBytes >= stepBytes() && !ledger.checkLimit(bytes + LIMIT_MARGIN_BYTES);
   }
 
   /**
