@@ -108,10 +108,10 @@ class ScriptMemoryGuardTest {
   }
 
   @Test
-  void growingDataStopsAtTheMemoryLimitOfTheProcess() {
+  void growingDataStopsSixteenMegabytesBelowTheMemoryLimitOfTheProcess() {
     ledger.setLimit(bytes -> dataBytes + bytes <= 100L * MIB);
 
-    assertThat(write(() -> dataBytes += MIB)).isBetween(95, 100);
+    assertThat(write(() -> dataBytes += MIB)).isBetween(80, 85);
   }
 
   @Test
