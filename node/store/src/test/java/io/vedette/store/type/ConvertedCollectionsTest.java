@@ -12,6 +12,7 @@ import io.vedette.store.keyspace.table.Entry;
 import io.vedette.store.keyspace.value.FrozenValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,7 +54,7 @@ class ConvertedCollectionsTest {
 
   private void add(Kind kind, String... members) {
     for (String member : members) {
-      assertThat(redis.run(kind.add.formatted(member))).isEqualTo(":1");
+      assertThat(redis.run(String.format(Locale.ROOT, kind.add, member))).isEqualTo(":1");
     }
   }
 

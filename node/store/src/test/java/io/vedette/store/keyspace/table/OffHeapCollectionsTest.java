@@ -17,6 +17,7 @@ import io.vedette.testkit.Seeds;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -121,7 +122,7 @@ class OffHeapCollectionsTest {
     assertThat(spareBytes()).isGreaterThan(PageBlock.BYTES);
     for (int i = 0; i < keys; i++) {
       assertThat(redis.run("HGET k" + i + " id")).endsWith(" " + i);
-      redis.run(command.formatted("k" + i));
+      redis.run(String.format(Locale.ROOT, command, "k" + i));
     }
     assertOnlyTheBufferIsLeft();
   }
