@@ -136,16 +136,16 @@ class ServerFileSlipsTest {
   void writesAreRefusedOnlyUntilTheDirectoryCanBeCreated() throws IOException {
     try (Vedette server = options(dir, "yes").start();
         Jedis client = client(server)) {
+      Path obstacle = Files.writeString(parent.resolve("obstacle"), "in the way");
       writeAndSlip(client, AOF, FileSlip.DELETE);
-      Files.writeString(dir.resolve(AOF), "in the way");
+      FileSlip.moveOver(obstacle, dir.resolve(AOF));
       await()
           .atMost(TIMEOUT)
           .untilAsserted(() ->
               assertThatThrownBy(() -> client.set("key", "value"))
                   .hasMessageContainingAll("MISCONF", AOF, "create it as a writable directory"));
       Files.delete(dir.resolve(AOF));
-      awaitRewrites(client, 2);
-      client.rpush("list", "4");
+      await().atMost(TIMEOUT).ignoreExceptions().until(() -> client.rpush("list", "4") > 0);
     }
     assertThat(load(dir, "yes")).containsExactly("1", "2", "3", "4");
   }

@@ -1,5 +1,6 @@
 package io.vedette.drill;
 
+import io.vedette.drill.load.LazyConnection;
 import io.vedette.client.Address;
 import io.vedette.client.Await;
 import io.vedette.client.ClientAccess;
@@ -299,6 +300,8 @@ public final class Drill {
         long healedNanos = System.nanoTime();
         rejoinedNanos = awaitFollowing(access, oldMaster, healedNanos + leftMs * 1_000_000);
         sleepUntil(healedNanos, leftMs);
+        awaitWrites(proxyClients, injectedNanos);
+        awaitWrites(sentinelClients, injectedNanos);
       } finally {
         threads.stop(Duration.ofSeconds(20));
         injector.release();
@@ -328,6 +331,13 @@ public final class Drill {
     } finally {
       delete(written);
     }
+  }
+
+  /** Prolongs the load, so that the report has the length of an outage that outlasts the drill. */
+  private void awaitWrites(List<LoadClient> clients, long sinceNanos) {
+    Await.until(
+        Duration.ofMillis(LazyConnection.LOAD_TIMEOUT_MS),
+        () -> isStopRequested() || clients.stream().allMatch(it -> it.hasWrittenSince(sinceNanos)));
   }
 
   /** Only warns on a failure, which must not hide the drill's result. */

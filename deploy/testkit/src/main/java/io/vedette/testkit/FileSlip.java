@@ -1,5 +1,6 @@
 package io.vedette.testkit;
 
+import java.nio.file.FileSystemException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -35,11 +36,26 @@ public enum FileSlip {
     boolean isReplaced = this == REPLACE && Files.exists(copy(older, restored));
     Files.move(target, aside);
     if (isReplaced) {
-      Files.move(restored, target, StandardCopyOption.REPLACE_EXISTING);
+      moveOver(restored, target);
     }
     if (this != RENAME) {
       for (Path file : walk(aside).reversed()) {
         Files.deleteIfExists(file);
+      }
+    }
+  }
+
+  /** Gives a file or directory the target's name, even if the process has just recreated that. */
+  public static void moveOver(Path source, Path target) throws IOException {
+    while (true) {
+      try {
+        Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+        return;
+      } catch (FileSystemException e) {
+        if (!Files.exists(source) || !Files.isDirectory(target)) {
+          throw e;
+        }
+        DELETE.apply(target, target);
       }
     }
   }

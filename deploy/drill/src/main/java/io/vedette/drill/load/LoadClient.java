@@ -36,6 +36,9 @@ public final class LoadClient implements LoadThreads.Client {
   private final Semaphore reconnectRequests = new Semaphore(0);
   private int number;
 
+  /** When the last acknowledged write to the first shard was sent. */
+  private volatile long acknowledgedStartNanos = System.nanoTime();
+
   /**
    * @param shards the shards to write to, round-robin
    */
@@ -63,6 +66,11 @@ public final class LoadClient implements LoadThreads.Client {
   public void reconnect() {
     connection.close();
     reconnectRequests.release();
+  }
+
+  /** Whether its first shard has acknowledged a write that was sent after the time. Thread-safe. */
+  public boolean hasWrittenSince(long nanos) {
+    return acknowledgedStartNanos - nanos >= 0;
   }
 
   @Override
@@ -117,6 +125,9 @@ public final class LoadClient implements LoadThreads.Client {
 
   private void recordReply(Write write, Reply reply) {
     write.answered(reply, System.nanoTime());
+    if (write.acknowledged() && write.shard == shards.getFirst()) {
+      acknowledgedStartNanos = write.startNanos;
+    }
     note(reply, false);
     if (reply.is(ErrorCode.READONLY) || reply.is(ErrorCode.READONLY_SITE)) {
       connection.close();

@@ -138,6 +138,6 @@ class FailoverDrillIT {
     cluster.awaitReady();
     DrillReport report = drill.run();
     System.out.println(DrillText.of(report));
-    assertThat(report.failures()).isEmpty();
+    assertThat(report.failures()).as(() -> DrillText.of(report)).isEmpty();
   }
 }
