@@ -419,6 +419,13 @@ public final class ProxyCommands {
   public static final String ONCE_PUSH = "exactly-once";
 
   /**
+   * Names the push frame {@code >2 $12 group-commit :<0|1>}, which reports whether the master
+   * collects writes for an fsync. The value is 0 after {@link #CONFIRM}, and a change precedes the
+   * next held reply to a write. Release 0.10 ignores the frame.
+   */
+  public static final String GROUP_COMMIT_PUSH = "group-commit";
+
+  /**
    * {@code VEDETTE RELEASE <id>} (reply {@code +OK}) ends a {@link #RESERVE}. The proxy sends it
    * behind the resent command.
    */

@@ -203,6 +203,9 @@ final class CommandSteps {
     if (isNumbered) {
       replyRecorder.begin();
     }
+    if (isNumbered || spec.has(CommandFlag.WRITE)) {
+      flusher.countWrite();
+    }
     call(session, batch, command, spec);
     if (isNumbered) {
       replyRecorder.end(numbered, reply, replyStart, joinsBatch);

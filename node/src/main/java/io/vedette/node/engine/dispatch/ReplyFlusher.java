@@ -43,6 +43,9 @@ final class ReplyFlusher {
 
   private boolean hasDiskError;
 
+  /** The number of writes whose replies are in the buffer. */
+  private int writes;
+
   ReplyFlusher(
       ShardCopyContext of, CommandPipeline pipeline, WriteStream stream, ReplyBuffer reply) {
     this.reply = reply;
@@ -87,8 +90,14 @@ final class ReplyFlusher {
     return session.proxy() != null && session.proxy().refusesHeldReplies();
   }
 
+  void countWrite() {
+    writes++;
+  }
+
   void flush(ClientInputQueue client) {
     replyRecorder.endBatch();
+    int flushedWrites = writes;
+    writes = 0;
     boolean wrote = invoker.getAndClearDirty();
     long written = stream.writtenOffset();
     long exposed = invoker.takeExposedOffset();
@@ -113,7 +122,11 @@ final class ReplyFlusher {
       if (refusesHeldReplies(session)) {
         session.socket().send(NOT_CONFIRMED, 0, NOT_CONFIRMED.length);
       } else {
+        if (wrote && session.proxy() != null) {
+          reportGroupCommit(session);
+        }
         held.hold(client, reply, HeldReplies.offset(wrote, exposed, written), awaitsDisk, awaited);
+        held.addWrites(session.proxy() == null ? 0 : Math.max(0, flushedWrites - 1));
       }
     } else if (reply.hasLargeValues()) {
       session.socket().send(reply);
@@ -121,5 +134,15 @@ final class ReplyFlusher {
       session.socket().send(reply.bytes(), 0, reply.size());
     }
     reply.clear();
+  }
+
+  private void reportGroupCommit(Session proxy) {
+    if (proxy.proxy().updateGroupCommit(copy.awaitsFsync())) {
+      ReplyBuffer frame = new ReplyBuffer();
+      frame.pushFrame(2);
+      frame.bulk(ProxyCommands.GROUP_COMMIT_PUSH);
+      frame.integer(copy.awaitsFsync() ? 1 : 0);
+      proxy.socket().send(frame.bytes(), 0, frame.size());
+    }
   }
 }

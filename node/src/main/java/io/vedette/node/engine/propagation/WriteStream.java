@@ -38,6 +38,9 @@ public interface WriteStream {
    */
   boolean hasEverHadReplicas();
 
+  /** Sends the replicas the bytes that have waited for a group commit. */
+  void sendToReplicas();
+
   /** Why a replica does not read its master's stream. */
   enum HoldReason {
     PAUSED_SCRIPT,

@@ -103,6 +103,14 @@ public interface Durability {
   /** Requests a write without delay, because a caller waits for {@link #storedOffset}. */
   default void requestWrite(long offset) {}
 
+  /** Exempts the log up to the offset from the delay of a group commit. */
+  default void expedite(long offset) {}
+
+  /** Whether the log ends with writes that wait for the next block of a group commit. */
+  default boolean hasOpenGroup() {
+    return false;
+  }
+
   /** Starts to check the files. If a restart would not find them, nothing is durable any more. */
   default void requestCheck() {}
 

@@ -42,6 +42,7 @@ public final class HeldReplies {
   private WriteConfirmation confirmation = WriteConfirmation.NONE;
   private long storedOffset = Durability.NOTHING;
   private long awaitedOffset = Durability.NOTHING;
+  private long totalWrites;
 
   /** The time accumulated by {@link #advanceTime}, so that holding a reply reads no clock. */
   private long nowMs;
@@ -163,7 +164,9 @@ public final class HeldReplies {
       ConfirmPolicy policy) {
     HeldReplyQueue queue = of(policy);
     OrderedSocket.Part part = client.session().replies().hold(reply, 0, length);
-    queue.add(new Held(client, part, offset, untilStored, nowMs, delays.batchTimeMs()));
+    queue.add(
+        new Held(client, part, offset, untilStored, nowMs, delays.batchTimeMs(), totalWrites));
+    totalWrites += offset == HeldReplyQueue.OPEN ? 0 : 1;
     awaitedOffset = untilStored ? offset : awaitedOffset;
 
     request(queue);
@@ -378,6 +381,25 @@ public final class HeldReplies {
       session.replies().release(held.reply);
     }
     resumeClient(held.client);
+  }
+
+  /** Counts further writes for the last held entry, which has the replies to several clients. */
+  public void addWrites(int count) {
+    totalWrites += count;
+  }
+
+  /** Returns the number of writes whose replies have ever been held. */
+  public long totalWrites() {
+    return totalWrites;
+  }
+
+  /** Returns how many of {@link #totalWrites} precede the oldest reply that is still held. */
+  public long releasedWrites() {
+    long released = totalWrites;
+    for (HeldReplyQueue queue : queues) {
+      released = queue.size() == 0 ? released : Math.min(released, queue.peek().earlierWrites);
+    }
+    return released;
   }
 
   /** Returns the number of held replies. */

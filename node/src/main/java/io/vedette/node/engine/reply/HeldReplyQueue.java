@@ -30,6 +30,9 @@ final class HeldReplyQueue {
     /** The Unix time, for {@link ReplyDelays}. */
     final long heldAtMs;
 
+    /** The value of {@link HeldReplies#totalWrites} before this entry. */
+    final long earlierWrites;
+
     /** Whether this entry has already been counted as timed out. */
     boolean isLate;
 
@@ -42,7 +45,9 @@ final class HeldReplyQueue {
         long offset,
         boolean untilStored,
         long sinceMs,
-        long heldAtMs) {
+        long heldAtMs,
+        long earlierWrites) {
+      this.earlierWrites = earlierWrites;
       this.heldAtMs = heldAtMs;
       this.client = client;
       this.reply = reply;

@@ -27,6 +27,15 @@ public interface AofContext {
   /** Returns the number of held replies. */
   int heldReplies();
 
+  /** Whether any held reply waits for a replica. */
+  boolean awaitsReplicas();
+
+  /** Returns the number of writes whose replies have ever been held. */
+  long totalHeldWrites();
+
+  /** Returns how many of {@link #totalHeldWrites} precede the oldest reply that is still held. */
+  long totalReleasedWrites();
+
   /** Monotonic nanoseconds. */
   long nowNs();
 

@@ -8,6 +8,9 @@ public interface AofListener {
   /** Called when {@link AppendOnlyFile#storedOffset} has grown, or has begun or ceased to apply. */
   void onStored();
 
+  /** Called when the disk takes the block of a group commit. */
+  void onGroupClosed();
+
   /** Called when writes that were not yet durable may be lost and must not be acknowledged. */
   void onDurabilityLost();
 

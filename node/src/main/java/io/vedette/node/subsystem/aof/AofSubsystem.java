@@ -280,6 +280,11 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   }
 
   @Override
+  public void onGroupClosed() {
+    stream.sendToReplicas();
+  }
+
+  @Override
   public void onDurabilityLost() {
     copy.held().drop(aof.promisesFsync());
     diskChanged();
@@ -342,6 +347,21 @@ public final class AofSubsystem implements Subsystem, AofContext, AofListener {
   @Override
   public int heldReplies() {
     return copy.held().size();
+  }
+
+  @Override
+  public boolean awaitsReplicas() {
+    return copy.held().unconfirmed() > 0 && stream.hasEverHadReplicas();
+  }
+
+  @Override
+  public long totalHeldWrites() {
+    return copy.held().totalWrites();
+  }
+
+  @Override
+  public long totalReleasedWrites() {
+    return copy.held().releasedWrites();
   }
 
   @Override

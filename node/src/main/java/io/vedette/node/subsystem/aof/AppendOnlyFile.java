@@ -116,6 +116,9 @@ public final class AppendOnlyFile implements Durability {
   public void afterBatch() {
     fsyncWaitPolicy.handled();
     boolean hasGrown = writer.pollGrowth();
+    if (formsGroups()) {
+      countReplies();
+    }
     if (holdsReplies() && !awaitsFsync()) {
       requestWrite(context.awaitedOffset());
     }
@@ -129,11 +132,24 @@ public final class AppendOnlyFile implements Durability {
     }
   }
 
+  private boolean formsGroups() {
+    return awaitsFsync() && !context.isReplica();
+  }
+
+  private void countReplies() {
+    groupCommitWindow.onReplies(
+        context.totalHeldWrites(), context.totalReleasedWrites(), context.nowNs());
+  }
+
+  @Override
+  public boolean hasOpenGroup() {
+    return formsGroups() && writer.isOpen() && writer.fsyncScheduler().mayDelay(log.offset());
+  }
+
   private void grown() {
     if (settings.policy == FsyncPolicy.ALWAYS) {
-      if (!groupCommitWindow.isOn() || groupCommitWindow.isComplete(context.heldReplies())) {
-        wakeUps.requestNow();
-      }
+      long nowNs = context.nowNs();
+      wakeUps.requestAfter(nowNs, hasOpenGroup() ? groupCommitWindow.delayNs(nowNs) : 0);
     } else if (writer.fsyncScheduler().untakenBytes() >= FsyncScheduler.COALESCE_BYTES) {
       pump();
     } else if (!wakeUps.isPending()) {
@@ -243,14 +259,24 @@ public final class AppendOnlyFile implements Durability {
       return;
     }
     long nowNs = context.nowNs();
-    if (!writer.fsyncScheduler().isWanted()
-        && groupCommitWindow.waits(context.heldReplies(), nowNs)) {
-      wakeUps.requestAfter(nowNs, groupCommitWindow.recheckDelayNs(nowNs));
-      return;
+    // After an fsync that this thread has awaited, the other writers' commands have already
+    // arrived.
+    if (hasOpenGroup() && !fsyncWaitPolicy.isEnded()) {
+      countReplies();
+      groupCommitWindow.openIfUseful(nowNs);
+      long delayNs = groupCommitWindow.delayNs(nowNs);
+      if (delayNs > 0) {
+        wakeUps.requestAfter(nowNs, delayNs);
+        return;
+      }
     }
     boolean timed = isTimed();
     boolean isWriteWanted = writer.fsyncScheduler().isWriteWanted();
     AofTask task = tasks.next(timed, promise.isBinding(), nowNs);
+    if (task instanceof AofTask.Write && (formsGroups() || groupCommitWindow.isOpen())) {
+      groupCommitWindow.onBlockTaken(nowNs);
+      listener.onGroupClosed();
+    }
     if (task != null) {
       submit(task, isWriteWanted);
       return;
@@ -266,7 +292,9 @@ public final class AppendOnlyFile implements Durability {
       return;
     }
     AofTask.Fsync fsync = task instanceof AofTask.Write write ? write.fsync() : null;
-    if (fsync == AofTask.Fsync.INLINE && fsyncWaitPolicy.decideToWait(context.heldReplies())) {
+    // The block leaves for the replicas only when this thread is free.
+    if (fsync == AofTask.Fsync.INLINE
+        && fsyncWaitPolicy.decideToWait(context.awaitsReplicas() ? 0 : context.heldReplies())) {
       fsyncWaitPolicy.ended(tasks.submitAndAwait(task, FsyncWaitPolicy.MAX_NS));
     } else if (fsync == AofTask.Fsync.NONE
         && isWriteWanted
@@ -283,14 +311,13 @@ public final class AppendOnlyFile implements Durability {
   /** Called when the disk has finished a task. */
   public void done(AofTaskResult done) {
     needsReconcile = true;
-    int writers = context.heldReplies();
     tasks.done(done);
     if (done.task() instanceof AofTask.RecordPromise
         || done.task() instanceof AofTask.RemovePromise) {
       promise.onResult(done, context.nowNs());
     }
-    if (settings.policy == FsyncPolicy.ALWAYS && !fsyncWaitPolicy.isEnded()) {
-      groupCommitWindow.begin(writers, context.heldReplies(), context.nowNs());
+    if (done.task() instanceof AofTask.Write write && write.syncs()) {
+      groupCommitWindow.onDiskFree(context.nowNs());
     }
     if (writer.holdsWrites()) {
       writer.checkHolding(isTimed(), context.nowNs());
@@ -319,6 +346,14 @@ public final class AppendOnlyFile implements Durability {
   public void requestSync(long offset) {
     writer.fsyncScheduler().requestSync(Math.min(offset, log.offset()));
     if (!tasks.isBusy() && writer.isOpen()) {
+      wakeUps.requestNow();
+    }
+  }
+
+  @Override
+  public void expedite(long offset) {
+    writer.fsyncScheduler().expedite(Math.min(offset, log.offset()));
+    if (groupCommitWindow.isOpen() && !hasOpenGroup()) {
       wakeUps.requestNow();
     }
   }

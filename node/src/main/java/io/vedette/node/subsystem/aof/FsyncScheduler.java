@@ -47,6 +47,7 @@ final class FsyncScheduler {
   private long synced;
   private long wanted;
   private long writeWanted;
+  private long expedited;
   private long unwrittenSinceNs = NEVER;
   private long unsyncedSinceNs = NEVER;
   private boolean syncing;
@@ -60,6 +61,7 @@ final class FsyncScheduler {
     synced = offset;
     wanted = offset;
     writeWanted = offset;
+    expedited = offset;
     unwrittenSinceNs = NEVER;
     unsyncedSinceNs = NEVER;
     syncing = false;
@@ -116,9 +118,13 @@ final class FsyncScheduler {
     return syncing;
   }
 
-  /** Whether a requested fsync has not completed yet. */
-  boolean isWanted() {
-    return wanted > synced;
+  void expedite(long offset) {
+    expedited = Math.max(expedited, offset);
+  }
+
+  /** Whether there are bytes to submit before the offset, and none was expedited or requested. */
+  boolean mayDelay(long offset) {
+    return offset > taken && Math.max(expedited, wanted) <= taken;
   }
 
   /**

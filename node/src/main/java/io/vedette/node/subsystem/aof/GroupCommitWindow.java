@@ -1,74 +1,126 @@
 package io.vedette.node.subsystem.aof;
 
+import io.vedette.runtime.state.ProtocolState;
+
 /**
- * Implements group commit for {@code appendfsync always}: briefly delays the next write for the
- * clients that the previous fsync released.
+ * Implements a master's group commit for {@code appendfsync always}: briefly delays the next block
+ * for the clients of the previous one.
  *
- * <p>Those clients send their next command immediately, but it arrives after the disk has become
- * free. Without the delay they would miss the next block and wait for two fsyncs instead of one.
- * The window closes when all known writers are waiting, when no write has arrived for {@link
- * #GAP_NS}, or after {@link #MAX_NS}. If waiting gathers few writers, most blocks skip it. Does no
- * I/O; times are monotonic nanoseconds.
+ * <p>Those clients write again as soon as they have their replies, but that is after the disk has
+ * become free. Without the delay, the clients would split into groups that alternate on the disks.
+ * The window closes when all known writers are in the group, when no more arrive, or after {@link
+ * #MAX_NS}. Most blocks skip it if the writes are independent of earlier replies. Does no I/O;
+ * times are monotonic nanoseconds.
  */
 final class GroupCommitWindow {
-  /** The window closes after this long without a new write. */
-  static final long GAP_NS = 200_000;
+  /** The window closes this long after the latest write. */
+  static final long GAP_NS = 300_000;
 
-  /** Longest time that a block waits. */
+  /** The longest time that a block waits after the disk has become free. */
   static final long MAX_NS = 1_500_000;
 
+  private enum State implements ProtocolState<State> {
+    CLOSED,
+    OPEN,
+    /** The disk is writing a block that has waited. */
+    SYNCING;
+
+    @Override
+    public boolean canTransitionTo(State next) {
+      return switch (this) {
+        case CLOSED -> next == OPEN;
+        case OPEN -> next == SYNCING;
+        case SYNCING -> next == CLOSED;
+      };
+    }
+  }
+
   private final RetryThrottle attempts = new RetryThrottle();
-  private boolean on;
-  private int expected;
-  private int first;
-  private int seen;
-  private long lastArrivalNs;
-  private long endNs;
+  private State state = State.CLOSED;
+  private long held;
+  private long released;
+
+  /** The number of released replies that no write has followed yet. */
+  private long expected;
+
+  private long heldAtOpen;
+  private long heldAtBlock;
+  private long openedNs;
+  private long blockNs;
+  private long quietNs = Long.MIN_VALUE;
 
   /**
-   * Opens the window after an fsync, if that is worthwhile.
-   *
-   * @param writers the number of replies held before the fsync, one per known writer
-   * @param waiting the number of replies still held
+   * The time allowed for a confirmation, and again for the first client's next write. It follows
+   * the duration of an fsync, which is what a successful wait saves.
    */
-  void begin(int writers, int waiting, long nowNs) {
-    on = writers > 1 && waiting < writers && attempts.tryAttempt();
-    expected = writers;
-    first = waiting;
-    seen = waiting;
-    lastArrivalNs = nowNs;
-    endNs = nowNs + MAX_NS;
-  }
+  private long responseNs = GAP_NS;
 
-  /** Whether the window is open. */
-  boolean isOn() {
-    return on;
-  }
-
-  /** Whether as many replies are held as were expected. */
-  boolean isComplete(int waiting) {
-    return waiting >= expected;
-  }
-
-  /** Whether the next block must wait. Once false, it stays false until {@link #begin}. */
-  boolean waits(int waiting, long nowNs) {
-    if (!on) {
-      return false;
+  /** Records the total numbers of writes whose replies have been held, and released. */
+  void onReplies(long totalHeld, long totalReleased, long nowNs) {
+    if (totalHeld != held || totalReleased != released) {
+      boolean isReturning = totalHeld != held && totalReleased >= heldAtBlock;
+      quietNs = nowNs + (isReturning ? GAP_NS : responseNs);
+      expected = Math.max(0, expected + (totalReleased - released) - (totalHeld - held));
+      held = totalHeld;
+      released = totalReleased;
     }
-    if (waiting > seen) {
-      seen = waiting;
-      lastArrivalNs = nowNs;
-    }
-    if (!isComplete(waiting) && nowNs - lastArrivalNs < GAP_NS && nowNs < endNs) {
-      return true;
-    }
-    on = false;
-    attempts.ended(2 * (seen - first) < expected - first);
-    return false;
   }
 
-  /** Returns the delay until {@link #waits} must be checked again if no write arrives. */
-  long recheckDelayNs(long nowNs) {
-    return Math.max(1, Math.min(lastArrivalNs + GAP_NS, endNs) - nowNs);
+  boolean isOpen() {
+    return state == State.OPEN;
+  }
+
+  private boolean lacksWriters() {
+    return expected > 0 || awaitsConfirmation();
+  }
+
+  private boolean awaitsConfirmation() {
+    return released < heldAtBlock;
+  }
+
+  /** Opens the window if that is worthwhile. Call it when the disk is free and has work. */
+  void openIfUseful(long nowNs) {
+    if (state == State.CLOSED && lacksWriters() && attempts.tryAttempt()) {
+      transitionTo(State.OPEN);
+      heldAtOpen = held;
+      openedNs = nowNs;
+      quietNs = Math.max(quietNs, nowNs + (awaitsConfirmation() ? responseNs : GAP_NS));
+    }
+  }
+
+  /** Returns how long the block must wait if nothing else happens; 0 if not at all. */
+  long delayNs(long nowNs) {
+    return isOpen() && lacksWriters()
+        ? Math.max(0, Math.min(quietNs, openedNs + MAX_NS) - nowNs)
+        : 0;
+  }
+
+  /** Starts the next group, because the disk has taken a block. */
+  void onBlockTaken(long nowNs) {
+    if (isOpen()) {
+      transitionTo(State.SYNCING);
+    }
+    blockNs = nowNs;
+    heldAtBlock = held;
+    expected = 0;
+  }
+
+  /**
+   * Judges the last wait. Independent writes arrive at the same rate during the wait and during the
+   * fsync, and waiting only delays them.
+   */
+  void onDiskFree(long nowNs) {
+    long fsyncNs = nowNs - blockNs;
+    responseNs = Math.clamp(fsyncNs + fsyncNs / 2, GAP_NS, MAX_NS);
+    if (state == State.SYNCING) {
+      transitionTo(State.CLOSED);
+      long gathered = heldAtBlock - heldAtOpen;
+      long late = held - heldAtBlock;
+      attempts.ended(gathered == 0 || gathered * fsyncNs < 2 * late * (blockNs - openedNs));
+    }
+  }
+
+  private void transitionTo(State next) {
+    state = state.transitionTo(next);
   }
 }

@@ -158,6 +158,14 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   /** Sends new log bytes to the replicas, and requests acknowledgments if a client waits. */
   public void afterBatch() {
     waits.afterBatch();
+    // A group leaves in one piece, so that each replica fsyncs it once.
+    if (!state.disk().hasOpenGroup()) {
+      replicas.notifyLinks();
+    }
+  }
+
+  @Override
+  public void sendToReplicas() {
     replicas.notifyLinks();
   }
 

@@ -57,6 +57,7 @@ class AppendOnlyFileSimTest {
     private final FakeAofDisk disk = new FakeAofDisk();
     private final ArrayDeque<Submitted> submitted = new ArrayDeque<>();
     private final ArrayDeque<Long> held = new ArrayDeque<>();
+    private long totalHeld;
     private final AppendOnlyFile aof;
 
     /** The stream since {@link #streamFrom}, which is where its history begins. */
@@ -172,6 +173,7 @@ class AppendOnlyFileSimTest {
       stream.writeBytes(command);
       if (aof.awaitsFsync()) {
         held.add(log.offset());
+        totalHeld++;
       }
     }
 
@@ -338,6 +340,24 @@ class AppendOnlyFileSimTest {
     public boolean isSaving() {
       return isBusy();
     }
+
+    @Override
+    public boolean awaitsReplicas() {
+      return false;
+    }
+
+    @Override
+    public long totalHeldWrites() {
+      return totalHeld;
+    }
+
+    @Override
+    public long totalReleasedWrites() {
+      return totalHeld - held.size();
+    }
+
+    @Override
+    public void onGroupClosed() {}
 
     @Override
     public int heldReplies() {

@@ -385,6 +385,24 @@ class FullDiskTest {
     }
 
     @Override
+    public boolean awaitsReplicas() {
+      return false;
+    }
+
+    @Override
+    public long totalHeldWrites() {
+      return 0;
+    }
+
+    @Override
+    public long totalReleasedWrites() {
+      return 0;
+    }
+
+    @Override
+    public void onGroupClosed() {}
+
+    @Override
     public int heldReplies() {
       return 0;
     }

@@ -1,90 +1,129 @@
 package io.vedette.node.subsystem.aof;
 
+import static io.vedette.node.subsystem.aof.GroupCommitWindow.GAP_NS;
+import static io.vedette.node.subsystem.aof.GroupCommitWindow.MAX_NS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
 class GroupCommitWindowTest {
-  private static final long US = 1_000;
+  private static final long FSYNC_NS = 400_000;
+  private static final long RESPONSE_NS = 600_000;
 
-  private final GroupCommitWindow gathering = new GroupCommitWindow();
-
-  @Test
-  void waitsForAllPreviousWriters() {
-    gathering.begin(10, 2, 0);
-
-    assertThat(gathering.waits(2, 0)).isTrue();
-    assertThat(gathering.waits(9, 50 * US)).isTrue();
-    assertThat(gathering.isComplete(10)).isTrue();
-    assertThat(gathering.waits(10, 60 * US)).isFalse();
-    assertThat(gathering.isOn()).isFalse();
-  }
+  private final GroupCommitWindow window = new GroupCommitWindow();
+  private long nowNs;
+  private long held;
+  private long released;
 
   @Test
-  void endsWhenNoMoreWritesArrive() {
-    gathering.begin(10, 2, 0);
-    assertThat(gathering.waits(5, 100 * US)).isTrue();
-    assertThat(gathering.recheckDelayNs(100 * US)).isEqualTo(GroupCommitWindow.GAP_NS);
-
-    assertThat(gathering.waits(5, 100 * US + GroupCommitWindow.GAP_NS - 1)).isTrue();
-    assertThat(gathering.waits(5, 100 * US + GroupCommitWindow.GAP_NS)).isFalse();
-  }
-
-  @Test
-  void endsAtTheDeadlineDespiteNewWrites() {
-    gathering.begin(1_000, 0, 0);
-    int come = 0;
-    long nowNs = 0;
-    while (gathering.waits(++come, nowNs)) {
-      nowNs += GroupCommitWindow.GAP_NS / 2;
+  void aLoneClientNeverWaits() {
+    for (int i = 0; i < 10; i++) {
+      write(1);
+      assertThat(delayNs()).isZero();
+      sync(0);
+      release(1);
     }
-
-    assertThat(nowNs).isEqualTo(GroupCommitWindow.MAX_NS);
   }
 
   @Test
-  void doesNotWaitForFewerThanTwoWriters() {
-    gathering.begin(10, 10, 0);
-    assertThat(gathering.isOn()).isFalse();
-
-    gathering.begin(1, 0, 0);
-    assertThat(gathering.isOn()).isFalse();
+  void waitsForTheClientsThatTheConfirmationReleases() {
+    write(8);
+    sync(2);
+    assertThat(delayNs()).isEqualTo(RESPONSE_NS);
+    nowNs += RESPONSE_NS - 1;
+    release(8);
+    assertThat(delayNs()).isEqualTo(RESPONSE_NS);
+    write(7);
+    assertThat(delayNs()).isEqualTo(GAP_NS);
+    write(1);
+    assertThat(delayNs()).isZero();
   }
 
   @Test
-  void rarelyWaitsIfWaitingGathersFewWrites() {
+  void continuesWithoutTheConfirmation() {
+    write(8);
+    sync(2);
+    nowNs += delayNs();
+    assertThat(delayNs()).isZero();
+  }
+
+  @Test
+  void forgetsClientsThatDoNotReturn() {
+    write(10);
+    sync(0);
+    release(10);
+    nowNs += 1_000_000_000;
+    write(1);
+    assertThat(delayNs()).isEqualTo(GAP_NS);
+    nowNs += GAP_NS;
+    assertThat(delayNs()).isZero();
+    sync(0);
+    release(1);
+    write(1);
+    assertThat(delayNs()).isZero();
+  }
+
+  @Test
+  void closesAtTheDeadlineDespiteNewWrites() {
+    write(1_000);
+    sync(0);
+    release(1_000);
+    long startNs = nowNs;
+    for (write(1); delayNs() > 0; write(1)) {
+      nowNs += GAP_NS / 2;
+    }
+    assertThat(nowNs - startNs).isEqualTo(MAX_NS);
+  }
+
+  @Test
+  void rarelyWaitsWhileWritesAlsoArriveDuringTheFsync() {
+    write(5);
+    sync(5);
     for (int i = 0; i < RetryThrottle.MAX_CONSECUTIVE_FAILURES; i++) {
-      attempt(4);
+      assertThat(runGroup(5)).isTrue();
     }
-
-    int waited = 0;
+    int waits = 0;
     for (int i = 0; i < 10 * RetryThrottle.TRY_EVERY; i++) {
-      waited += attempt(4) ? 1 : 0;
+      waits += runGroup(5) ? 1 : 0;
     }
-    assertThat(waited).isEqualTo(10);
+    assertThat(waits).isEqualTo(10);
+
+    for (int i = 0; i < RetryThrottle.TRY_EVERY; i++) {
+      runGroup(0);
+    }
+    assertThat(runGroup(0)).isTrue();
   }
 
-  @Test
-  void resumesWaitingOnceItGathersEnoughWrites() {
-    for (int i = 0; i < RetryThrottle.MAX_CONSECUTIVE_FAILURES; i++) {
-      attempt(4);
-    }
-    while (!gathering.isOn()) {
-      gathering.begin(10, 2, 0);
-    }
-    gathering.waits(8, 0);
-    assertThat(gathering.waits(8, GroupCommitWindow.GAP_NS)).isFalse();
-
-    gathering.begin(10, 2, 0);
-    assertThat(gathering.isOn()).isTrue();
+  /** Returns whether the group waits. If so, five writes arrive in the time of one fsync. */
+  private boolean runGroup(int writesDuringFsync) {
+    release(held - released);
+    write(1);
+    boolean waits = delayNs() > 0;
+    nowNs += FSYNC_NS;
+    write(5);
+    sync(writesDuringFsync);
+    return waits;
   }
 
-  /** Simulates one group commit with this many held replies; returns whether it waited. */
-  private boolean attempt(int come) {
-    gathering.begin(10, 2, 0);
-    boolean waited = gathering.isOn();
-    gathering.waits(come, 0);
-    gathering.waits(come, GroupCommitWindow.GAP_NS);
-    return waited;
+  private long delayNs() {
+    window.openIfUseful(nowNs);
+    return window.delayNs(nowNs);
+  }
+
+  private void write(int count) {
+    held += count;
+    window.onReplies(held, released, nowNs);
+  }
+
+  private void release(long count) {
+    released += count;
+    window.onReplies(held, released, nowNs);
+  }
+
+  private void sync(int writesMeanwhile) {
+    window.onBlockTaken(nowNs);
+    write(writesMeanwhile);
+    nowNs += FSYNC_NS;
+    window.onDiskFree(nowNs);
   }
 }

@@ -44,6 +44,7 @@ public final class ProxySocket {
   private boolean refusesHeldReplies;
   private ReadGate readGate;
   private boolean isExactlyOnce;
+  private boolean isGroupCommit;
   private NumberedCommands numberedCommands;
 
   /** Creates the state after an accepted handshake. */
@@ -166,6 +167,13 @@ public final class ProxySocket {
   public boolean updateExactlyOnce(boolean isOn) {
     boolean changes = isExactlyOnce != isOn;
     isExactlyOnce = isOn;
+    return changes;
+  }
+
+  /** Notes whether writes wait for a group commit; returns whether the proxy must be told. */
+  public boolean updateGroupCommit(boolean isOn) {
+    boolean changes = subscribeToPolicies && isGroupCommit != isOn;
+    isGroupCommit ^= changes;
     return changes;
   }
 

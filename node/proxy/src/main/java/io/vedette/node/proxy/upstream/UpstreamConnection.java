@@ -100,6 +100,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
   @Override
   public int writeSetup(ReplyBuffer out) {
     numbering.onHandshake();
+    pipeline.window().onHandshake();
     return policyExchange.write(out);
   }
 
@@ -331,6 +332,7 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     } else if (!core.handleInvalidation(bytes, from, to)
         && !policyExchange.onPush(bytes, from, to)
         && !numbering.onPush(bytes, from, to)
+        && !pipeline.window().onPush(bytes, from, to)
         && !pipeline.forwarding().onPush(bytes, from, to)) {
       waits.onPush(bytes, from, to);
     }

@@ -93,6 +93,10 @@ final class UpstreamPipeline {
     return forwarding;
   }
 
+  UpstreamWindow window() {
+    return window;
+  }
+
   int sentCount() {
     return sentCount;
   }
@@ -252,11 +256,20 @@ final class UpstreamPipeline {
       SendAttempt first = queue.get(sentCount).attempt();
       first.expectReplies(first.repliesToSkip() + ownRequests);
     }
-    window.onSent(end - sentCount, sentCount, core.nowNs());
+    window.onSent(end - sentCount, hasWrite(sentCount, end), sentCount, core.nowNs());
     sentCount = end;
     hasUrgentRequest &= end < queue.size();
     upstream.flushSocket();
     bufferQuota.clear();
+  }
+
+  private boolean hasWrite(int from, int end) {
+    for (int i = from; i < end; i++) {
+      if (queue.get(i).isWrite()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void sendResumeIfDue() {

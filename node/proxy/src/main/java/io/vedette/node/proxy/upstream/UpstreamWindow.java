@@ -1,5 +1,8 @@
 package io.vedette.node.proxy.upstream;
 
+import io.vedette.node.proxy.upstream.codec.ReplyBytes;
+import io.vedette.protocol.resp.ProxyCommands;
+
 /**
  * Limits the batches that an upstream connection has in flight. Commands that arrive while the
  * window is full are collected until a batch is answered or the next one is full.
@@ -9,6 +12,9 @@ package io.vedette.node.proxy.upstream;
  * second with 50 clients on two busy cores. A distant master gets as many as fit into a round trip,
  * so that a command does not wait for the round trip of another. The window follows the shortest
  * round trip of the socket, because longer ones include the time in queues.
+ *
+ * <p>There is no limit while writes wait for a master's group commit. A command that stayed here
+ * would miss the group, and wait for two rounds of fsyncs.
  */
 final class UpstreamWindow {
   /** A batch of this many commands is sent even if the window is full. */
@@ -17,6 +23,8 @@ final class UpstreamWindow {
   /** The window allows one batch in flight per this much round-trip time. */
   static final long BATCH_INTERVAL_NS = 250_000;
 
+  private static final byte[] GROUP_COMMIT_PUSH =
+      ReplyBytes.ascii(">2\r\n$12\r\n" + ProxyCommands.GROUP_COMMIT_PUSH + "\r\n:");
   private static final int MAX_BATCHES = 64;
   private static final long NOT_TIMING = Long.MIN_VALUE;
 
@@ -28,6 +36,10 @@ final class UpstreamWindow {
   private long timedSinceNs = NOT_TIMING;
   private long minRoundTripNs = Long.MAX_VALUE;
   private int maxBatches = 1;
+  private boolean isGroupCommit;
+
+  /** The number of commands that were sent up to the last batch with a write. */
+  private long lastWriteEnd;
 
   /**
    * Whether the next batch may be sent.
@@ -36,7 +48,9 @@ final class UpstreamWindow {
    * @param unsent the number of commands waiting to be sent
    */
   boolean maySend(int awaited, int unsent) {
-    if (awaited == 0 || unsent >= FULL_BATCH) {
+    if (awaited == 0
+        || unsent >= FULL_BATCH
+        || isGroupCommit && lastWriteEnd > sentCommands - awaited) {
       return true;
     }
     // There is room if all commands in flight belong to the latest maxBatches - 1 batches.
@@ -50,12 +64,26 @@ final class UpstreamWindow {
    *
    * @param awaited the number of commands that were in flight before it
    */
-  void onSent(int commands, int awaited, long nowNs) {
+  void onSent(int commands, boolean hasWrite, int awaited, long nowNs) {
     batchStarts[(int) (sentBatches++ % MAX_BATCHES)] = sentCommands;
     sentCommands += commands;
+    lastWriteEnd = hasWrite ? sentCommands : lastWriteEnd;
     if (awaited == 0) {
       timedSinceNs = nowNs;
     }
+  }
+
+  /** Handles a master's report on its group commit; returns false for any other push frame. */
+  boolean onPush(byte[] bytes, int from, int to) {
+    if (!ReplyBytes.startsWith(GROUP_COMMIT_PUSH, bytes, from, to)) {
+      return false;
+    }
+    isGroupCommit = bytes[from + GROUP_COMMIT_PUSH.length] == '1';
+    return true;
+  }
+
+  void onHandshake() {
+    isGroupCommit = false;
   }
 
   void onReply(long nowNs) {

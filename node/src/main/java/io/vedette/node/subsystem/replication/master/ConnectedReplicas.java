@@ -57,6 +57,7 @@ public final class ConnectedReplicas implements Downstream {
 
   private long lastKeepAliveMs;
   private long logOffsetSeen;
+  private long logOffsetAtTick;
 
   public ConnectedReplicas(
       ReplicationSettings settings,
@@ -315,6 +316,11 @@ public final class ConnectedReplicas implements Downstream {
   }
 
   public void tick(int streamDatabase, boolean streamIsOurs, long nowMs) {
+    if (logOffsetSeen < logOffsetAtTick) {
+      // A stalled disk must not keep a group commit from the replicas.
+      notifyLinks();
+    }
+    logOffsetAtTick = log.offset();
     fullResyncs.tick(streamDatabase, streamIsOurs, nowMs);
     boolean keepAlive = nowMs - lastKeepAliveMs >= 1000;
     boolean needsThrottle = false;

@@ -122,7 +122,12 @@ public final class OffsetWaits implements Waits {
 
   @Override
   public void await(OffsetWait request, long nowMs) {
-    if (start(request, nowMs) && !request.isLazy()) {
+    if (!start(request, nowMs) || request.isLazy()) {
+      return;
+    }
+    if (request.waiter().owner() == Owner.CONFIRMATION) {
+      requestProgress(request.condition(), request.offset());
+    } else {
       request(request.condition(), request.offset());
     }
   }
@@ -172,6 +177,11 @@ public final class OffsetWaits implements Waits {
 
   @Override
   public void request(OffsetCondition condition, long offset) {
+    state.disk().expedite(offset);
+    requestProgress(condition, offset);
+  }
+
+  private void requestProgress(OffsetCondition condition, long offset) {
     AckRequests.Kind kind = progress.neededAck(condition);
     if (kind != null) {
       ackRequests[kind.ordinal()].setWanted(true);

@@ -106,7 +106,11 @@ public final class ReplicaLinkCore {
         socket.abort();
       }
     }
-    useCapacity();
+    reportSentPayload();
+    // An acknowledgment must not send the first part of a group commit.
+    if (state == State.STREAMING && !(message instanceof ReplicaLinkMessage.Received)) {
+      sendLog();
+    }
   }
 
   /** Closes the connection and tells the shard why. */
@@ -136,14 +140,11 @@ public final class ReplicaLinkCore {
     }
   }
 
-  /** Sends the log, or asks the shard for more payload, as far as the socket accepts output. */
-  private void useCapacity() {
+  /** Asks the shard for more payload, if the socket accepts output. */
+  private void reportSentPayload() {
     if (state != State.CLOSED && unreportedBytes > 0 && socket.isWritable()) {
       shard.tell(new ReplicationMessage.PayloadSent(sessionId, unreportedBytes));
       unreportedBytes = 0;
-    }
-    if (state == State.STREAMING) {
-      sendLog();
     }
   }
 
