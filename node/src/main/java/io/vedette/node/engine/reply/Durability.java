@@ -103,11 +103,11 @@ public interface Durability {
   /** Requests a write without delay, because a caller waits for {@link #storedOffset}. */
   default void requestWrite(long offset) {}
 
-  /** Exempts the log up to the offset from the delay of a group commit. */
-  default void expedite(long offset) {}
+  /** Exempts the writes so far from the delay of a group commit. */
+  default void expedite() {}
 
   /** Whether the log ends with writes that wait for the next block of a group commit. */
-  default boolean hasOpenGroup() {
+  default boolean delaysGroup() {
     return false;
   }
 

@@ -141,9 +141,15 @@ public final class AppendOnlyFile implements Durability {
         context.totalHeldWrites(), context.totalReleasedWrites(), context.nowNs());
   }
 
+  private boolean hasOpenGroup() {
+    return formsGroups()
+        && writer.isOpen()
+        && writer.fsyncScheduler().mayDelay(log.writtenOffset());
+  }
+
   @Override
-  public boolean hasOpenGroup() {
-    return formsGroups() && writer.isOpen() && writer.fsyncScheduler().mayDelay(log.offset());
+  public boolean delaysGroup() {
+    return hasOpenGroup() && (!tasks.canWrite() || groupCommitWindow.lacksWriters());
   }
 
   private void grown() {
@@ -292,9 +298,7 @@ public final class AppendOnlyFile implements Durability {
       return;
     }
     AofTask.Fsync fsync = task instanceof AofTask.Write write ? write.fsync() : null;
-    // The block leaves for the replicas only when this thread is free.
-    if (fsync == AofTask.Fsync.INLINE
-        && fsyncWaitPolicy.decideToWait(context.awaitsReplicas() ? 0 : context.heldReplies())) {
+    if (fsync == AofTask.Fsync.INLINE && fsyncWaitPolicy.decideToWait(repliesForThisDisk())) {
       fsyncWaitPolicy.ended(tasks.submitAndAwait(task, FsyncWaitPolicy.MAX_NS));
     } else if (fsync == AofTask.Fsync.NONE
         && isWriteWanted
@@ -306,6 +310,12 @@ public final class AppendOnlyFile implements Durability {
     } else {
       tasks.submit(task);
     }
+  }
+
+  /** Returns 0 for a group that the replicas must get, because that needs this thread. */
+  private int repliesForThisDisk() {
+    boolean isGroup = context.totalHeldWrites() - context.totalReleasedWrites() > 1;
+    return isGroup && context.awaitsReplicas() ? 0 : context.heldReplies();
   }
 
   /** Called when the disk has finished a task. */
@@ -351,9 +361,9 @@ public final class AppendOnlyFile implements Durability {
   }
 
   @Override
-  public void expedite(long offset) {
-    writer.fsyncScheduler().expedite(Math.min(offset, log.offset()));
-    if (groupCommitWindow.isOpen() && !hasOpenGroup()) {
+  public void expedite() {
+    writer.fsyncScheduler().expedite(log.offset());
+    if (groupCommitWindow.isOpen()) {
       wakeUps.requestNow();
     }
   }

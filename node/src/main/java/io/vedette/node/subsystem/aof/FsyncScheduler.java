@@ -119,7 +119,7 @@ final class FsyncScheduler {
   }
 
   void expedite(long offset) {
-    expedited = Math.max(expedited, offset);
+    expedited = offset;
   }
 
   /** Whether there are bytes to submit before the offset, and none was expedited or requested. */

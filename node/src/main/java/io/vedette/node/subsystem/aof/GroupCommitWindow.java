@@ -70,7 +70,8 @@ final class GroupCommitWindow {
     return state == State.OPEN;
   }
 
-  private boolean lacksWriters() {
+  /** Whether known writers are missing from the group. */
+  boolean lacksWriters() {
     return expected > 0 || awaitsConfirmation();
   }
 

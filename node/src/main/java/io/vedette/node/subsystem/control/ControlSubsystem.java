@@ -487,6 +487,7 @@ public final class ControlSubsystem implements Subsystem {
         return;
       }
       announceSubscribers(fence);
+      replication.disk().expedite();
     }
     FenceAck ack = control.onFence(fence);
     if (control.isHandingOver()) {

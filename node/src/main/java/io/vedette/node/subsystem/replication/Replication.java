@@ -159,7 +159,7 @@ public final class Replication implements ReplicatedStream, ManualFailover.RoleC
   public void afterBatch() {
     waits.afterBatch();
     // A group leaves in one piece, so that each replica fsyncs it once.
-    if (!state.disk().hasOpenGroup()) {
+    if (!state.disk().delaysGroup()) {
       replicas.notifyLinks();
     }
   }

@@ -171,6 +171,20 @@ class GroupCommitSimTest {
     assertThat(scheduler.nowUs() - startUs).isLessThan(1_500);
   }
 
+  @Test
+  void aWaitAfterTheReplyDoesNotWaitForWriters() {
+    network.delay(replicas.getLast(), master, 50);
+    SimRespConnection client = connect();
+    assertThat(client.call(WRITE, TIMEOUT_MS)).isPresent();
+    long before = offsetOf(master);
+
+    client.send(List.of(List.of("WAITAOF", "1", "2", "0")), _ -> {});
+    long startUs = scheduler.nowUs();
+    scheduler.stepUntil(() -> offsetOf(replicas.getFirst()) > before, TIMEOUT_MS);
+
+    assertThat(scheduler.nowUs() - startUs).isLessThan(1_300);
+  }
+
   private static long offsetOf(SimNode node) {
     return node.replication("shard-0").offset();
   }

@@ -13,8 +13,8 @@ import io.vedette.protocol.resp.ProxyCommands;
  * so that a command does not wait for the round trip of another. The window follows the shortest
  * round trip of the socket, because longer ones include the time in queues.
  *
- * <p>There is no limit while writes wait for a master's group commit. A command that stayed here
- * would miss the group, and wait for two rounds of fsyncs.
+ * <p>There is no limit while less than a full batch waits for a master's group commit. A command
+ * that stayed here would miss the group, and wait for two rounds of fsyncs.
  */
 final class UpstreamWindow {
   /** A batch of this many commands is sent even if the window is full. */
@@ -50,7 +50,7 @@ final class UpstreamWindow {
   boolean maySend(int awaited, int unsent) {
     if (awaited == 0
         || unsent >= FULL_BATCH
-        || isGroupCommit && lastWriteEnd > sentCommands - awaited) {
+        || isGroupCommit && awaited < FULL_BATCH && lastWriteEnd > sentCommands - awaited) {
       return true;
     }
     // There is room if all commands in flight belong to the latest maxBatches - 1 batches.

@@ -177,7 +177,7 @@ public final class OffsetWaits implements Waits {
 
   @Override
   public void request(OffsetCondition condition, long offset) {
-    state.disk().expedite(offset);
+    state.disk().expedite();
     requestProgress(condition, offset);
   }
 
@@ -208,6 +208,10 @@ public final class OffsetWaits implements Waits {
       if (requests.isDue() && !state.isReplica() && replicas.isFollowed()) {
         if (isNeeded(requests.kind())) {
           requests.send(tickedAtMs);
+          if (requests.kind() == AckRequests.Kind.FSYNCED) {
+            // These requests are paced, so this one may be for a block that has already left.
+            state.disk().expedite();
+          }
         } else {
           requests.setWanted(false);
         }
