@@ -12,7 +12,6 @@ import io.vedette.control.message.ToSentinel;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
-import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteChange;
 import io.vedette.sentinel.api.FailoverResult;
 import io.vedette.sentinel.api.SentinelControl.RemovalPlan;
@@ -25,7 +24,6 @@ import io.vedette.sentinel.journal.JournalDiskEvent;
 import io.vedette.sentinel.monitor.LivenessEnd;
 import io.vedette.sentinel.view.ClusterDiagnosis;
 import io.vedette.sentinel.view.SentinelViews;
-import io.vedette.sentinel.view.ViewSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -242,12 +240,14 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
           earlyQueries.add(query);
       case GetViews(Optional<String> master, ActorRef<SentinelViews> replyTo) ->
           replyTo.tell(
-              ViewSnapshot.of(
-                  core.views(nowMs), master.map(List::of).orElseGet(this::masterNames)));
+              master.isEmpty()
+                  ? core.views(nowMs).snapshot()
+                  : core.views(nowMs).snapshot(List.of(master.get())));
       case GetMasterAddress(String master, ActorRef<Optional<Endpoint>> replyTo) ->
           replyTo.tell(core.views(nowMs).masterAddress(master));
       case GetOwnProblems(String name, Notices notices, ActorRef<List<Problem>> replyTo) ->
-          replyTo.tell(ClusterDiagnosis.ofSelf(core.views(nowMs), name, notices));
+          replyTo.tell(
+              ClusterDiagnosis.ofSelf(core.views(nowMs).snapshot(List.of()), name, notices));
       case PlanRemoval(String node, ActorRef<RemovalPlan> replyTo) ->
           replyTo.tell(
               new RemovalPlan(
@@ -278,13 +278,6 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
     }
   }
 
-  private List<String> masterNames() {
-    List<String> names = new ArrayList<>();
-    core.ledger().committed().shards().stream().map(Shard::name).forEach(names::add);
-    names.add(config.database());
-    return names;
-  }
-
   /**
    * Schedules the next tick. Only one is pending at a time, so earlier messages are processed
    * before it, and a report waiting in the mailbox is not mistaken for a missed heartbeat.
@@ -310,7 +303,7 @@ public final class SentinelActor extends AbstractOnMessageBehavior<SentinelActor
   }
 
   private void reconnect(List<String> shards, long nowMs) {
-    core.views(nowMs).topology().shards().stream()
+    core.ledger().committed().shards().stream()
         .filter(shard -> shards.contains(shard.name()))
         .flatMap(shard -> shard.copies().stream())
         .forEach(copy -> world.reconnect(copy.endpoint()));

@@ -258,7 +258,8 @@ public final class SentinelCore {
 
   /** Returns the problems that this sentinel knows without asking another process. */
   public List<Problem> diagnose(long nowMs) {
-    return ClusterDiagnosis.of(views(nowMs), BackupStatus.OFF, SiteStatus.NONE, List.of());
+    return ClusterDiagnosis.of(
+        views(nowMs).snapshot(List.of()), BackupStatus.OFF, SiteStatus.NONE, List.of());
   }
 
   private void record(List<HistoryEntry> entries) {

@@ -242,7 +242,7 @@ final class SentinelGuardian {
         .answer(
             Incident.SUBJECT,
             text -> {
-              boolean hasArchive = backups.status().isArchiving();
+              boolean hasArchive = backups.status().archive();
               history.record(List.of(HistoryEntry.ofIncident(Incident.decode(text), hasArchive)));
               return CompletableFuture.completedFuture("");
             });

@@ -3,7 +3,6 @@ package io.vedette.drill;
 import io.vedette.client.Address;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.view.ClusterView;
-import io.vedette.cluster.view.ReshardClient;
 import io.vedette.cluster.view.ShardView;
 import io.vedette.drill.fault.ChaosFault;
 import io.vedette.drill.fault.ChaosTarget;
@@ -30,7 +29,7 @@ record ChaosCapabilities(
           "the chaos drill tests cross-shard transactions, but this cluster has one shard. Add"
               + " shards with 'vedette reshard --shards 3', or run 'vedette drill kill-master'");
     }
-    if (!new ReshardClient(view.inventory(), _ -> {}).currentMoves().isEmpty()) {
+    if (!view.document().moves().isEmpty()) {
       throw new ClusterException("a reshard is in progress; run the drill after it has finished");
     }
     Address proxy = view.requireProxy("the chaos drill needs a proxy");
@@ -50,7 +49,7 @@ record ChaosCapabilities(
             view.shards().stream().noneMatch(shard -> shard.replicas().isEmpty()),
             isDurable,
             allMastersHave(view, "enable-drills", "yes"),
-            !view.zones().isEmpty() && view.zoneWarnings().isEmpty());
+            !view.document().zones().isEmpty() && view.document().zoneWarnings().isEmpty());
     List<ChaosFault> faults = new ArrayList<>();
     Map<ChaosFault, String> impossible = new EnumMap<>(ChaosFault.class);
     for (ChaosFault fault : options.faults()) {

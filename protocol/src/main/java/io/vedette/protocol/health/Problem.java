@@ -1,18 +1,27 @@
 package io.vedette.protocol.health;
 
+import io.vedette.runtime.json.Document;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A fault or risk in a cluster, as {@code status}, the dashboard and the metrics show it.
  *
  * @param subject the name of the affected shard, process or zone, or {@link #CLUSTER}
  * @param cause what is wrong; it makes sense without the subject
+ * @param causedBy the problem in the same list of which this one is an effect; see {@link
+ *     ProblemCauses}
  */
-public record Problem(ProblemCode code, String subject, String cause, String remedy) {
+public record Problem(
+    ProblemCode code, String subject, String cause, String remedy, Optional<Key> causedBy)
+    implements Document {
   public static final String CLUSTER = "cluster";
+
+  /** Identifies a problem, however it is worded. */
+  public record Key(ProblemCode code, String subject) implements Document {}
 
   /** Lists causes before their effects, without duplicates. */
   public static List<Problem> ordered(List<Problem> problems) {
@@ -24,16 +33,16 @@ public record Problem(ProblemCode code, String subject, String cause, String rem
     return problems.stream().map(Problem::sentence).toList();
   }
 
-  /**
-   * Returns the kind of problem that has caused this one; its own if none in the {@link #ordered}
-   * list has.
-   */
-  public ProblemCode rootCause(List<Problem> all) {
-    return all.stream()
-        .filter(it -> it.code.causes(code))
-        .findFirst()
+  public Key key() {
+    return new Key(code, subject);
+  }
+
+  /** Follows {@link #causedBy} through the list, and returns the problem that has no cause. */
+  public Problem rootCause(List<Problem> all) {
+    return causedBy
+        .flatMap(key -> all.stream().filter(it -> it.key().equals(key)).findFirst())
         .map(it -> it.rootCause(all))
-        .orElse(code);
+        .orElse(this);
   }
 
   public Severity severity() {
@@ -45,9 +54,8 @@ public record Problem(ProblemCode code, String subject, String cause, String rem
     return remedy.equals(code.usualRemedy()) ? cause : cause + "; " + remedy;
   }
 
-  /** Returns whether both have the same code and subject, however they are worded. */
   public boolean isSameAs(Problem other) {
-    return code == other.code && subject.equals(other.subject);
+    return key().equals(other.key());
   }
 
   /**
@@ -60,18 +68,18 @@ public record Problem(ProblemCode code, String subject, String cause, String rem
           case PROCESS_REFUSED -> other.code == ProblemCode.PROCESS_DOWN;
           case DISK_FAILED -> other.code == ProblemCode.DISK_SPACE_LOW;
           case SCRIPT_BUSY, SCRIPT_TIMEOUT -> other.code == ProblemCode.MASTER_CUT_OFF;
+          case WRITES_REFUSED -> other.code == ProblemCode.PROBE_FAILED;
           default -> false;
         };
   }
 
-  /** Returns the fields of the JSON and RESP forms. */
-  public Map<String, String> fields() {
-    Map<String, String> json = new LinkedHashMap<>();
-    json.put("code", code.text());
-    json.put("severity", severity().text());
-    json.put("subject", subject);
-    json.put("cause", cause);
-    json.put("remedy", remedy);
-    return json;
+  /** Adds the severity. It is no component, because the code determines it. */
+  @Override
+  public Map<String, Object> fields() {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("code", code.text());
+    fields.put("severity", severity().text());
+    fields.putAll(Document.super.fields());
+    return fields;
   }
 }

@@ -2,6 +2,7 @@ package io.vedette.protocol.health;
 
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The kinds of problem. Causes come before their usual effects, and problems are listed in this
@@ -109,17 +110,6 @@ public enum ProblemCode {
     return severity;
   }
 
-  /** Returns whether a problem of the other kind, at the same time, is normally a consequence. */
-  boolean causes(ProblemCode other) {
-    return switch (other) {
-      case NO_QUORUM -> this == PROCESS_DOWN;
-      case NO_FAILOVER, NO_MASTER, WRITES_REFUSED, BACKUP_FAILING, ZONE_AT_RISK ->
-          this == NO_QUORUM;
-      case COMMANDS_FAILING -> severity == Severity.CRITICAL && compareTo(other) < 0;
-      default -> false;
-    };
-  }
-
   String usualRemedy() {
     return remedy;
   }
@@ -131,6 +121,7 @@ public enum ProblemCode {
 
   /** Returns a problem of this kind. An empty remedy selects the usual one. */
   public Problem of(String subject, String cause, String specificRemedy) {
-    return new Problem(this, subject, cause, specificRemedy.isEmpty() ? remedy : specificRemedy);
+    return new Problem(
+        this, subject, cause, specificRemedy.isEmpty() ? remedy : specificRemedy, Optional.empty());
   }
 }

@@ -1,5 +1,6 @@
 package io.vedette.protocol.health;
 
+import io.vedette.runtime.json.Document;
 import java.util.Comparator;
 import java.util.List;
 
@@ -16,10 +17,8 @@ public record RecoveryView(
     List<String> dataLosses,
     List<BlockedShard> blocked,
     String offeredTopology,
-    List<String> silentNodes) {
-  public static final RecoveryView NONE =
-      new RecoveryView(List.of(), List.of(), List.of(), "", List.of());
-
+    List<String> silentNodes)
+    implements Document {
   /**
    * A shard without a master, or with a master that lacks a majority of its voters or is cut off.
    *
@@ -27,7 +26,8 @@ public record RecoveryView(
    *     empty
    */
   public record BlockedShard(
-      String name, boolean hasMaster, String cutOffMaster, List<Holding> copies) {
+      String name, boolean hasMaster, String cutOffMaster, List<Holding> copies)
+      implements Document {
     public boolean needsMaster() {
       return !hasMaster || !cutOffMaster.isEmpty();
     }
@@ -39,19 +39,15 @@ public record RecoveryView(
    * @param state {@code running}, {@code loading}, {@code stopped}, {@code damaged files} or {@code
    *     unreachable}
    * @param dataEpoch the epoch of the master that wrote its newest data; -1 if unknown
-   * @param offsetBytes its replication offset; -1 if unknown
+   * @param offset its replication offset; -1 if unknown
    * @param lostBytes the data that it had in an earlier directory, and lacks now
    */
   public record Holding(
-      String node,
-      String state,
-      boolean isVoter,
-      long dataEpoch,
-      long offsetBytes,
-      long lostBytes) {
+      String node, String state, boolean isVoter, long dataEpoch, long offset, long lostBytes)
+      implements Document {
     /** Orders copies from the oldest data to the newest. */
     public static final Comparator<Holding> AGE =
-        Comparator.comparingLong(Holding::dataEpoch).thenComparingLong(Holding::offsetBytes);
+        Comparator.comparingLong(Holding::dataEpoch).thenComparingLong(Holding::offset);
 
     public boolean isRunning() {
       return state.equals("running");

@@ -1,5 +1,6 @@
 package io.vedette.protocol.health;
 
+import io.vedette.runtime.json.Document;
 import java.util.List;
 
 /**
@@ -17,9 +18,10 @@ public record ZoneView(
     String name,
     List<String> processes,
     List<String> shardsAtRisk,
-    List<String> shardsWithoutMajority,
     boolean isQuorumAtRisk,
-    boolean servesWithoutSentinels) {
+    List<String> shardsWithoutMajority,
+    boolean servesWithoutSentinels)
+    implements Document {
 
   /** Returns whether the cluster keeps its data and keeps serving without this zone. */
   public boolean isLossTolerated() {

@@ -1,6 +1,7 @@
 package io.vedette.protocol.topology;
 
 import io.vedette.protocol.health.Problem;
+import io.vedette.runtime.json.Document;
 import java.util.List;
 
 /**
@@ -10,17 +11,13 @@ import java.util.List;
  * @param hasMajority whether a majority of the voters is running
  * @param findings these affect readiness, unlike the warnings
  * @param warnings configuration files that disagree with the agreed settings
- * @param upgradeObstacles what prevents a raise of the feature level, apart from a hold
  */
 public record GroupView(
     List<SentinelGroup.Member> voters,
     boolean hasMajority,
     List<Problem> findings,
-    List<String> warnings,
-    List<String> upgradeObstacles) {
-  public static final GroupView NONE =
-      new GroupView(List.of(), true, List.of(), List.of(), List.of());
-
+    List<String> warnings)
+    implements Document {
   /** Returns one sentence per finding. */
   public List<String> problems() {
     return Problem.sentences(findings);

@@ -1,6 +1,7 @@
 package io.vedette.protocol.topology;
 
 import io.vedette.runtime.RedisVersion;
+import io.vedette.runtime.json.Document;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,7 @@ public record SentinelGroup(
    *
    * @param name empty until the sentinel has run
    */
-  public record Member(Endpoint control, String name) {
+  public record Member(Endpoint control, String name) implements Document {
     @Override
     public String toString() {
       return name.isEmpty() ? control.toString() : name + " (" + control + ")";

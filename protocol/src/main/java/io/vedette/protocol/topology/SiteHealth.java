@@ -2,6 +2,7 @@ package io.vedette.protocol.topology;
 
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
+import io.vedette.runtime.json.Document;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +40,7 @@ public record SiteHealth(
   public static final SiteHealth UNKNOWN = ofPrimary(0, List.of(), 0);
 
   /** A standby's lag in its last report, and the age of that report. */
-  public record Standby(String id, long lagMs, long reportAgeMs) {
+  public record Standby(String id, long lagMs, long reportAgeMs) implements Document {
     public String summary() {
       return String.format(
           Locale.ROOT, "%s, lag %.1f s, reported %d s ago", id, lagMs / 1e3, reportAgeMs / 1000);

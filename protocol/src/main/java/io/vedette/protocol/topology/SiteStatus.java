@@ -98,27 +98,6 @@ public record SiteStatus(
     return fields;
   }
 
-  /** Returns the object for {@code status --json}. */
-  public Map<String, Object> json() {
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("role", role.text());
-    json.put("term", term);
-    json.put("cutMs", cutMs);
-    json.put("lagMs", lagMs);
-    json.put("delaySeconds", delaySeconds);
-    json.put("error", error);
-    json.put("standbys", health.standbys().stream().map(SiteStatus::standbyJson).toList());
-    return json;
-  }
-
-  private static Map<String, Object> standbyJson(SiteHealth.Standby standby) {
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("id", standby.id());
-    json.put("lagMs", standby.lagMs());
-    json.put("reportAgeMs", standby.reportAgeMs());
-    return json;
-  }
-
   /** Whether a change to this role is complete. A primary's masters must have learned of it. */
   public boolean hasReached(SiteRole goal) {
     return role == goal && (goal != SiteRole.PRIMARY || health.writableTerm() >= term);

@@ -66,7 +66,7 @@ final class InfoReport {
     Map<String, Object> more = new LinkedHashMap<>();
     more.put("vedette_topology", views.topology().version());
     more.put("vedette_disk", views.diskStall().isEmpty() ? "ok" : "stalled, " + views.diskStall());
-    more.putAll(backups.fields());
+    more.putAll(backups.infoFields());
     more.putAll(site.fields());
     return ofMasters(views.infoLines(), views.tiltMs(), 0, 0, more);
   }

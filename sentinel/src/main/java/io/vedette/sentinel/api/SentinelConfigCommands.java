@@ -66,7 +66,7 @@ final class SentinelConfigCommands {
       ViewReply.send(
           control,
           session,
-          (_, reply) -> ViewReply.state(control.backupConfig().get(names), reply));
+          (_, reply) -> ViewReply.write(control.backupConfig().get(names), reply));
       return;
     }
     if (!DatabaseSize.NAMES.containsAll(names)) {
@@ -79,7 +79,7 @@ final class SentinelConfigCommands {
         (views, reply) -> {
           Map<String, String> values = SizeSettings.of(views);
           values.keySet().retainAll(names);
-          ViewReply.state(values, reply);
+          ViewReply.write(values, reply);
         });
   }
 
@@ -133,7 +133,7 @@ final class SentinelConfigCommands {
           if (control.isPasswordOverridden()) {
             overrides.put(SettingOverrides.PASSWORD, "(not shown)");
           }
-          ViewReply.state(overrides, reply);
+          ViewReply.write(overrides, reply);
         });
   }
 

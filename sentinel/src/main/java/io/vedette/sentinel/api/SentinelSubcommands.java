@@ -5,16 +5,15 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.DatabaseSize;
-import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.failover.UpgradeStep;
 import io.vedette.sentinel.history.HistoryEntry;
-import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.placement.Resharding;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
+import io.vedette.sentinel.view.SentinelViews.MasterView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,8 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** SENTINEL and its subcommands. */
@@ -32,6 +29,10 @@ final class SentinelSubcommands {
   /** Redis subcommands that do not apply, because the topology is decided by consensus. */
   private static final List<String> UNSUPPORTED_SUBCOMMANDS =
       List.of("monitor", "remove", "set", "info-cache", "simulate-failure", "debug");
+
+  private interface MasterWriter {
+    void write(SentinelViews views, MasterView master, ReplyBuffer out);
+  }
 
   private final ApiContext context;
   private final SentinelControl control;
@@ -42,16 +43,17 @@ final class SentinelSubcommands {
   }
 
   List<ApiCommand> all() {
+    ApiCommand.Handler replicas = ofMaster((_, it, out) -> ViewReply.write(it.replicas(), out));
     List<ApiCommand> all =
         new ArrayList<>(
             List.of(
                 sub("get-master-addr-by-name", this::getMasterAddress),
                 sub("masters", this::masters),
-                sub("master", ofMaster(SentinelViews::master, ViewReply::state)),
-                sub("replicas", ofMaster(SentinelViews::replicas, ViewReply::states)),
-                sub("slaves", ofMaster(SentinelViews::replicas, ViewReply::states)),
-                sub("sentinels", ofMaster(SentinelViews::sentinels, ViewReply::states)),
-                sub("ckquorum", ofMaster(SentinelViews::checkQuorum, QuorumCheck::writeTo)),
+                sub("master", ofMaster((_, master, out) -> ViewReply.write(master.state(), out))),
+                sub("replicas", replicas),
+                sub("slaves", replicas),
+                sub("sentinels", ofMaster((views, _, out) -> ViewReply.write(views.peers(), out))),
+                sub("ckquorum", ofMaster((views, _, out) -> views.quorum().writeTo(out))),
                 sub("events", this::events),
                 sub("failover", this::failover),
                 sub("reshard", this::reshard),
@@ -66,13 +68,13 @@ final class SentinelSubcommands {
                 sub("reset", this::reset),
                 sub("myid", (s, args, out) -> out.bulk(context.identity().id())),
                 sub("config", this::config),
-                sub("settings", (s, args, out) -> ViewReply.state(control.databaseSettings(), out)),
+                sub("settings", (s, args, out) -> ViewReply.write(control.databaseSettings(), out)),
                 // No-ops: decisions are persisted before they are announced, and no scripts run.
                 sub("flushconfig", (s, args, out) -> out.ok()),
-                sub("problems", this::problems),
+                sub("problems", (s, _, _) -> ProblemsReply.send(control, s, control::problems)),
                 sub(
                     "survives",
-                    (session, _, _) -> ProblemsReply.sendFaultTolerance(control, session)),
+                    (s, _, _) -> ProblemsReply.send(control, s, control::faultTolerance)),
                 sub("pending-scripts", (s, args, out) -> out.array(0)),
                 sub("topology", this::topology),
                 sub("help", SentinelHelp::write)));
@@ -97,10 +99,6 @@ final class SentinelSubcommands {
     ViewReply.send(control, session, writer);
   }
 
-  private void view(SentinelSession session, String master, ViewReply.Writer writer) {
-    ViewReply.send(control, session, Optional.of(master), writer);
-  }
-
   private void getMasterAddress(SentinelSession session, String[] args, ReplyBuffer ignored) {
     control.masterAddress(
         args[2],
@@ -118,20 +116,21 @@ final class SentinelSubcommands {
   }
 
   private void masters(SentinelSession session, String[] args, ReplyBuffer ignored) {
-    view(session, (views, out) -> ViewReply.states(views.masters(), out));
+    view(session, (views, out) -> ViewReply.write(views.masters(), out));
   }
 
   /** Returns the handler of a subcommand that describes the master named by its argument. */
-  private <T> ApiCommand.Handler ofMaster(
-      BiFunction<SentinelViews, String, Optional<T>> find, BiConsumer<T, ReplyBuffer> write) {
+  private ApiCommand.Handler ofMaster(MasterWriter writer) {
     return (session, args, _) ->
-        view(
+        ViewReply.send(
+            control,
             session,
-            args[2],
+            Optional.of(args[2]),
             (views, out) ->
-                find.apply(views, args[2])
+                views
+                    .master(args[2])
                     .ifPresentOrElse(
-                        found -> write.accept(found, out),
+                        master -> writer.write(views, master, out),
                         () -> out.error(ViewReply.UNKNOWN_MASTER)));
   }
 
@@ -395,7 +394,7 @@ final class SentinelSubcommands {
         (views, reply) -> {
           Map<String, String> settings = new TreeMap<>(context.identity().settings());
           settings.put(DatabaseSize.REPLICAS, Integer.toString(views.replicas()));
-          ViewReply.state(matching(settings, args), reply);
+          ViewReply.write(matching(settings, args), reply);
         });
   }
 
@@ -411,18 +410,13 @@ final class SentinelSubcommands {
     return found;
   }
 
-  private void problems(SentinelSession session, String[] args, ReplyBuffer ignored) {
-    ProblemsReply.send(control, session);
-  }
-
   private void topology(SentinelSession session, String[] args, ReplyBuffer ignored) {
-    Map<Endpoint, Long> silent = control.silentPeers();
-    List<String> warnings = control.backupConfig().warnings();
-    long nowMs = context.clockMs().getAsLong();
-    view(
-        session,
-        (views, out) ->
-            new TopologyReply(silent, context.identity().control(), warnings, nowMs, out)
-                .write(views));
+    TopologyReply reply =
+        new TopologyReply(
+            control.silentPeers(),
+            context.identity().control(),
+            control.backupConfig().warnings(),
+            context.clockMs().getAsLong());
+    view(session, (views, out) -> ViewReply.write(reply.describe(views), out));
   }
 }

@@ -1,15 +1,19 @@
 package io.vedette.sentinel.api;
 
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.runtime.json.Document;
+import io.vedette.runtime.json.DocumentField;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Builds a reply from a snapshot of the sentinel's state. */
-final class ViewReply {
+public final class ViewReply {
   static final String UNKNOWN_MASTER = "ERR No such master with that name";
 
   private ViewReply() {}
@@ -43,17 +47,28 @@ final class ViewReply {
     };
   }
 
-  /** Writes an instance's fields as bulk strings: a map in RESP3, a flat array in RESP2. */
-  static void state(Map<String, String> fields, ReplyBuffer out) {
-    out.map(fields.size());
-    fields.forEach((field, value) -> {
-      out.bulk(field);
-      out.bulk(value);
-    });
+  /** Writes a tree of values. Documents and maps are flat arrays in RESP2. */
+  public static void write(Object value, ReplyBuffer out) {
+    switch (value) {
+      case null -> out.nullBulk();
+      case Document document -> write(document.fields(), DocumentField::hyphenate, out);
+      case Map<?, ?> map -> write(map, UnaryOperator.identity(), out);
+      case Collection<?> items -> {
+        out.array(items.size());
+        items.forEach(item -> write(item, out));
+      }
+      case Boolean isSet -> out.integer(isSet ? 1 : 0);
+      case Number number -> out.integer(number.longValue());
+      case FeatureLevel level -> out.integer(level.number());
+      default -> out.bulk(value.toString());
+    }
   }
 
-  static void states(Collection<? extends Map<String, String>> states, ReplyBuffer out) {
-    out.array(states.size());
-    states.forEach(fields -> state(fields, out));
+  private static void write(Map<?, ?> map, UnaryOperator<String> naming, ReplyBuffer out) {
+    out.map(map.size());
+    map.forEach((name, value) -> {
+      out.bulk(naming.apply(name.toString()));
+      write(value, out);
+    });
   }
 }

@@ -74,7 +74,7 @@ public final class BackupSupervisor {
     }
 
     String text() {
-      return state + "\n" + lines(status.fields(), ":") + "\n" + lines(site.fields(), ":");
+      return state + "\n" + lines(status.infoFields(), ":") + "\n" + lines(site.fields(), ":");
     }
   }
 
@@ -361,9 +361,7 @@ public final class BackupSupervisor {
     if (state.topology().isNone()) {
       return false;
     }
-    state
-        .sentinels(state.topology().shards().getFirst().name())
-        .ifPresent(all -> all.forEach(peer -> source.addSentinel(peer.get("runid"))));
+    state.peers().forEach(peer -> source.addSentinel(peer.get("runid")));
     boolean isVoter = others.size() < state.group().voters().size();
     // After a restart, the stored settings may have an outdated destination or retention.
     return isVoter

@@ -3,104 +3,116 @@ package io.vedette.sentinel.dashboard;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.ServiceReport.Traffic;
 import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.status.MoveView;
 import io.vedette.protocol.topology.Shard;
+import io.vedette.runtime.json.Document;
 import io.vedette.sentinel.view.CopyView;
-import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Builds the JSON description of the cluster for the dashboard. */
+/**
+ * Builds the JSON description of the cluster for the dashboard. It shares the migrations and the
+ * problems with {@code status}, and adds the traffic and the state of each copy.
+ */
 public final class ClusterStatsJson {
+  private record ClusterStats(
+      long epoch,
+      List<ProcessStats> processes,
+      List<ShardStats> shards,
+      int replicas,
+      List<String> placementRules,
+      List<MoveView> moves,
+      List<Problem> problems,
+      List<String> rootCauses,
+      List<String> troubles)
+      implements Document {}
 
-  private final SentinelViews views;
-  private final Map<String, List<Traffic>> trafficByShard;
+  private record ProcessStats(
+      String role,
+      String name,
+      String host,
+      int port,
+      String zone,
+      boolean isAlive,
+      String release,
+      String membership)
+      implements Document {}
 
-  private ClusterStatsJson(SentinelViews views) {
-    this.views = views;
-    trafficByShard =
+  private record ShardStats(
+      String name,
+      String slots,
+      String master,
+      Optional<String> doing,
+      long p99Micros,
+      long oldestWaitMs,
+      long failedCommands,
+      List<CopyHealth> copies)
+      implements Document {}
+
+  private record CopyHealth(String node, boolean isDown, String trouble, long offset, long lag)
+      implements Document {}
+
+  private ClusterStatsJson() {}
+
+  /** Returns the fields of the description, in a map to which the caller may add. */
+  public static Map<String, Object> of(SentinelViews views, List<Problem> problems) {
+    Map<String, List<Traffic>> traffic =
         views.processes().stream()
             .filter(ProcessView::alive)
             .flatMap(process -> process.notices().service().shards().stream())
             .collect(Collectors.groupingBy(Traffic::shard));
+    return new ClusterStats(
+            views.topology().version().epoch(),
+            views.processes().stream().map(ClusterStatsJson::process).toList(),
+            views.topology().shards().stream()
+                .map(it -> shard(views, it, traffic.getOrDefault(it.name(), List.of())))
+                .toList(),
+            views.replicas(),
+            views.topology().placement().rules(),
+            views.moves(),
+            problems,
+            problems.stream().map(it -> it.rootCause(problems).code().text()).toList(),
+            Problem.sentences(problems))
+        .fields();
   }
 
-  /** Returns the description as maps and lists. */
-  public static Map<String, Object> of(SentinelViews views, List<Problem> problems) {
-    ClusterStatsJson stats = new ClusterStatsJson(views);
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("epoch", views.topology().version().epoch());
-    json.put("processes", views.processes().stream().map(stats::process).toList());
-    json.put("shards", views.topology().shards().stream().map(stats::shard).toList());
-    json.put("replicas", views.replicas());
-    json.put("placementRules", views.topology().placement().rules());
-    json.put("moves", views.moves().stream().map(stats::move).toList());
-    json.put("problems", problems.stream().map(Problem::fields).toList());
-    json.put("rootCauses", problems.stream().map(it -> it.rootCause(problems).text()).toList());
-    json.put("troubles", Problem.sentences(problems));
-    return json;
+  private static ProcessStats process(ProcessView process) {
+    return new ProcessStats(
+        process.role().actorName(),
+        process.name(),
+        process.endpoint().host(),
+        process.endpoint().port(),
+        process.zone(),
+        process.alive(),
+        process.release(),
+        process.membership());
   }
 
-  private Map<String, Object> process(ProcessView process) {
-    String role = process.role().name().toLowerCase(Locale.ROOT);
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("role", role);
-    json.put("name", process.name());
-    json.put("host", process.endpoint().host());
-    json.put("port", process.endpoint().port());
-    json.put("zone", process.zone());
-    json.put("alive", process.alive());
-    json.put("release", process.release());
-    json.put("membership", process.member().map(member -> member.state().text()).orElse("none"));
-    return json;
-  }
-
-  private Map<String, Object> move(MoveView view) {
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("slots", view.move().slots().toString());
-    json.put("from", view.move().from());
-    json.put("to", view.move().to());
-    json.put("phase", view.move().phase().name().toLowerCase(Locale.ROOT));
-    json.put("keys", view.keys());
-    json.put("expectedKeys", view.expectedKeys());
-    return json;
-  }
-
-  private Map<String, Object> shard(Shard shard) {
+  private static ShardStats shard(SentinelViews views, Shard shard, List<Traffic> traffic) {
     List<CopyView> copies = views.copies(shard.name());
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("name", shard.name());
-    json.put("slots", shard.slots().toString());
-    json.put("master", shard.master());
-    json.put(
-        "doing",
-        views.master(shard.name()).map(master -> master.get("failover-state")).orElse(null));
-    List<Traffic> traffic = trafficByShard.getOrDefault(shard.name(), List.of());
-    json.put("p99Micros", traffic.stream().mapToLong(Traffic::p99Micros).max().orElse(0));
-    json.put("oldestWaitMs", traffic.stream().mapToLong(Traffic::oldestWaitMs).max().orElse(0));
-    json.put("failedCommands", traffic.stream().mapToLong(Traffic::failedCommands).sum());
-    json.put("copies", copies.stream().map(copy -> copy(shard, copy, copies.getFirst())).toList());
-    return json;
+    return new ShardStats(
+        shard.name(),
+        shard.slots().toString(),
+        shard.master(),
+        views.master(shard.name()).map(master -> master.state().get("failover-state")),
+        traffic.stream().mapToLong(Traffic::p99Micros).max().orElse(0),
+        traffic.stream().mapToLong(Traffic::oldestWaitMs).max().orElse(0),
+        traffic.stream().mapToLong(Traffic::failedCommands).sum(),
+        copies.stream().map(copy -> copy(copy, copies.getFirst())).toList());
   }
 
-  private Map<String, Object> copy(Shard shard, CopyView copy, CopyView master) {
-    boolean isMaster = copy.node().equals(shard.master());
-    String problemReason =
-        copy.report().map(report -> problemReason(isMaster, report)).orElse("no health report yet");
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("node", copy.node());
-    json.put("down", copy.down());
-    json.put("trouble", problemReason);
-    json.put("offset", offset(copy));
-    json.put("lag", Math.max(0, offset(master) - offset(copy)));
-    return json;
+  private static CopyHealth copy(CopyView copy, CopyView master) {
+    String trouble =
+        copy.report().map(it -> trouble(copy, copy == master, it)).orElse("no health report yet");
+    long lag = Math.max(0, offset(master) - offset(copy));
+    return new CopyHealth(copy.node(), copy.down(), trouble, offset(copy), lag);
   }
 
-  private static String problemReason(boolean isMaster, HealthReport report) {
+  private static String trouble(CopyView copy, boolean isMaster, HealthReport report) {
     if (!report.condition().disk().isWorking()) {
       return "disk is full, fails or hangs";
     }

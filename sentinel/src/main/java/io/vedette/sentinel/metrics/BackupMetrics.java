@@ -32,7 +32,7 @@ public final class BackupMetrics {
     out.gauge(
         "vedette_backup_archive_enabled",
         "1 if the replication streams are archived",
-        status.isArchiving() ? 1 : 0);
+        status.archive() ? 1 : 0);
     out.gauge(
         "vedette_backup_archive_lag_seconds",
         "Age of the newest restorable point in the archive; -1 if none is known",

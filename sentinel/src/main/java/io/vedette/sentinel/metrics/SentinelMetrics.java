@@ -5,12 +5,11 @@ import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.topology.Shard;
-import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
+import io.vedette.sentinel.view.SentinelViews.MasterView;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -41,7 +40,7 @@ public final class SentinelMetrics {
 
   /** Keeps the zone metrics present, as zeros, in a cluster without zones. */
   private static final ZoneView NO_ZONE =
-      new ZoneView("", List.of(), List.of(), List.of(), false, false);
+      new ZoneView("", List.of(), List.of(), false, List.of(), false);
 
   private final MetricSet out = new MetricSet();
 
@@ -97,7 +96,7 @@ public final class SentinelMetrics {
           "1 if this sentinel receives heartbeats from the process",
           process.alive() ? 1 : 0,
           "role",
-          process.role().name().toLowerCase(Locale.ROOT),
+          process.role().actorName(),
           "name",
           process.name());
       out.gauge(
@@ -105,7 +104,7 @@ public final class SentinelMetrics {
           "1 if the process reports a stuck thread",
           process.problem().isEmpty() ? 0 : 1,
           "role",
-          process.role().name().toLowerCase(Locale.ROOT),
+          process.role().actorName(),
           "name",
           process.name());
     }
@@ -144,12 +143,10 @@ public final class SentinelMetrics {
     String[] labels = {
       "master_name", name, "master_address", shard.masterCopy().endpoint().toString()
     };
-    String flags = views.master(name).map(master -> master.get("flags")).orElse(DOWN);
-    boolean isHealthy = !flags.contains("_down");
-    List<Map<String, String>> replicas = new ArrayList<>();
-    views.replicas(name).ifPresent(replicas::addAll);
+    MasterView master = views.master(name).orElseThrow();
+    boolean isHealthy = !master.state().get("flags").contains("_down");
     long healthyCount =
-        replicas.stream()
+        master.replicas().stream()
             .filter(replica ->
                 !replica.get("flags").contains(DOWN)
                     && replica.get("master-link-status").equals("ok"))
@@ -164,7 +161,8 @@ public final class SentinelMetrics {
         labels[3],
         "master_status",
         isHealthy ? "ok" : "down");
-    out.gauge("redis_sentinel_master_slaves", "Number of replicas", replicas.size(), labels);
+    out.gauge(
+        "redis_sentinel_master_slaves", "Number of replicas", master.replicas().size(), labels);
     out.gauge(
         "redis_sentinel_master_ok_slaves",
         "Number of replicas that are up and connected to the master",
@@ -173,7 +171,7 @@ public final class SentinelMetrics {
     out.gauge(
         "redis_sentinel_master_ckquorum_status",
         "1 if enough sentinels are reachable to fail over the master",
-        views.checkQuorum(name).filter(QuorumCheck::isOk).isPresent() ? 1 : 0,
+        views.quorum().isOk() ? 1 : 0,
         labels);
     out.gauge(
         "vedette_shard_epoch",

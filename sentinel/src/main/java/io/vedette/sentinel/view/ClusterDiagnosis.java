@@ -8,7 +8,10 @@ import io.vedette.control.message.Outage;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.health.CertificateRenewal;
 import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCauses;
 import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.status.MoveView;
+import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRole;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Derives the list of problems that {@code status}, the dashboard and the metrics show. */
@@ -49,8 +53,27 @@ public final class ClusterDiagnosis {
     diagnosis.problems.addAll(views.zones().risks());
     diagnosis.checkBackupsAndSite(backups, site);
     List<Problem> all = diagnosis.problems;
-    return Problem.ordered(
-        all.stream().filter(it -> all.stream().noneMatch(other -> other.explains(it))).toList());
+    return causes(views)
+        .link(
+            all.stream()
+                .filter(it -> all.stream().noneMatch(other -> other.explains(it)))
+                .toList());
+  }
+
+  private static ProblemCauses causes(SentinelViews views) {
+    Stream<String> voters =
+        views.group().voters().stream().flatMap(it -> Stream.of(it.name(), it.toString()));
+    return new ProblemCauses(
+        views.topology().shards().stream()
+            .collect(
+                Collectors.toMap(
+                    Shard::name, it -> it.copies().stream().map(CopyLocation::node).toList())),
+        Stream.concat(voters, names(views, Role.SENTINEL)).toList(),
+        names(views, Role.PROXY).toList());
+  }
+
+  private static Stream<String> names(SentinelViews views, Role role) {
+    return views.processes().stream().filter(it -> it.role() == role).map(ProcessView::name);
   }
 
   /** Returns the problems of this sentinel that the other sentinels cannot observe. */
@@ -114,11 +137,9 @@ public final class ClusterDiagnosis {
     group
         .warnings()
         .forEach(text -> problems.add(ProblemCode.CONFIGURATION.of(Problem.CLUSTER, text)));
-    views.topology().shards().stream()
-        .findFirst()
-        .flatMap(shard -> views.checkQuorum(shard.name()))
-        .filter(check -> !check.isOk())
-        .ifPresent(check -> add(ProblemCode.NO_QUORUM, Problem.CLUSTER, check.text()));
+    if (!views.topology().shards().isEmpty() && !views.quorum().isOk()) {
+      add(ProblemCode.NO_QUORUM, Problem.CLUSTER, views.quorum().text());
+    }
   }
 
   private void checkProcess(ProcessView process) {
@@ -229,11 +250,11 @@ public final class ClusterDiagnosis {
   }
 
   private void checkMove(MoveView view) {
-    if (!view.problemReason().isEmpty()) {
+    if (!view.trouble().isEmpty()) {
       add(
           ProblemCode.MIGRATION_STALLED,
-          view.move().to(),
-          "migration of slots " + view.move().slots() + " is stalled: " + view.problemReason());
+          view.to(),
+          "migration of slots " + view.slots() + " is stalled: " + view.trouble());
     }
   }
 

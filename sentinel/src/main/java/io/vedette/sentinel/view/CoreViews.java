@@ -7,8 +7,10 @@ import io.vedette.control.message.Role;
 import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.status.MoveView;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
+import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Shard;
@@ -26,27 +28,28 @@ import io.vedette.sentinel.monitor.AdvertisedProxy;
 import io.vedette.sentinel.monitor.CopyFailureDetector;
 import io.vedette.sentinel.monitor.HealthMonitor;
 import io.vedette.sentinel.monitor.JournalLatency;
-import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.monitor.Members;
 import io.vedette.sentinel.monitor.Members.Member;
 import io.vedette.sentinel.monitor.PeerObservation;
 import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.monitor.Tilt;
 import io.vedette.sentinel.placement.KeyCheck;
+import io.vedette.sentinel.view.SentinelViews.MasterView;
 import io.vedette.sentinel.view.StateMaps.FailoverPhase;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Implements {@link SentinelViews} on the live state of a sentinel core. Valid until the core's
- * next input.
+ * Derives {@link SentinelViews} from the live state of a sentinel core. Valid until its next input.
  */
-public final class CoreViews implements SentinelViews {
+public final class CoreViews {
   private final SentinelConfig config;
   private final VoteLedger ledger;
   private final HealthMonitor monitor;
@@ -80,8 +83,40 @@ public final class CoreViews implements SentinelViews {
     this.maps = new StateMaps(config, monitor.electorate().quorum(), nowMs);
   }
 
-  @Override
-  public Topology topology() {
+  /** Takes a snapshot with all masters. */
+  public SentinelViews snapshot() {
+    Stream<String> shards = topology().shards().stream().map(Shard::name);
+    return snapshot(Stream.concat(shards, Stream.of(config.database())).toList());
+  }
+
+  /** Takes a snapshot with only the named masters, which is cheaper. */
+  public SentinelViews snapshot(List<String> masters) {
+    SequencedMap<String, MasterView> byName = new LinkedHashMap<>();
+    masters.forEach(name -> master(name).ifPresent(it -> byName.put(name, it)));
+    JournalLatency latency = monitor.journalLatency();
+    FeatureLevel level = monitor.electorate().committed().featureLevel();
+    return new SentinelViews(
+        topology(),
+        byName,
+        peers(),
+        quorum(),
+        topology().shards().stream().collect(Collectors.toMap(Shard::name, this::copies)),
+        infoLines(),
+        tilt.activeMs(nowMs),
+        diskStall,
+        latency.isSlow(nowMs) ? latency.recentPeakMs(nowMs) : 0,
+        monitor.desiredState().replicas(),
+        monitor.desiredState().leaving(),
+        moves(),
+        keyCheck(),
+        failureModel(),
+        recovery(),
+        group(),
+        level.isAtLeast(FeatureLevel.SUPPORTED) ? List.of() : monitor.releases().obstacles(nowMs),
+        List.copyOf(monitor.members().membership()));
+  }
+
+  private Topology topology() {
     return ledger.committed();
   }
 
@@ -100,21 +135,17 @@ public final class CoreViews implements SentinelViews {
     return new Endpoint(announce.host(), announce.port());
   }
 
-  @Override
-  public List<SequencedMap<String, String>> masters() {
-    List<SequencedMap<String, String>> masters = new ArrayList<>();
-    topology().shards().forEach(shard -> masters.add(describe(shard)));
-    master(config.database()).ifPresent(masters::add);
-    return masters;
-  }
-
-  @Override
-  public Optional<SequencedMap<String, String>> master(String name) {
-    if (isDatabase(name)) {
-      return masterAddress(name)
-          .map(address -> maps.proxy(address, monitor.advertisedProxy(), knownPeers()));
+  private Optional<MasterView> master(String name) {
+    if (!isDatabase(name)) {
+      return topology().shard(name).map(it -> new MasterView(describe(it), replicas(it)));
     }
-    return topology().shard(name).map(this::describe);
+    AdvertisedProxy proxy = monitor.advertisedProxy();
+    return proxy
+        .address()
+        .map(address ->
+            new MasterView(
+                maps.proxy(address, proxy, knownPeers()),
+                proxy.replicas(nowMs).stream().map(it -> maps.proxyReplica(it, address)).toList()));
   }
 
   private SequencedMap<String, String> describe(Shard shard) {
@@ -149,46 +180,21 @@ public final class CoreViews implements SentinelViews {
     return (int) monitor.peers().stream().filter(peer -> peer.last().isPresent()).count();
   }
 
-  private boolean isKnown(String name) {
-    return topology().shard(name).isPresent()
-        || (isDatabase(name) && masterAddress(name).isPresent());
-  }
-
-  @Override
-  public Optional<List<SequencedMap<String, String>>> replicas(String name) {
-    if (!isKnown(name)) {
-      return Optional.empty();
-    }
-    if (isDatabase(name)) {
-      List<Member> proxies = monitor.advertisedProxy().replicas(nowMs);
-      return masterAddress(name)
-          .map(master -> proxies.stream().map(proxy -> maps.proxyReplica(proxy, master)).toList());
-    }
+  private List<SequencedMap<String, String>> replicas(Shard shard) {
     List<SequencedMap<String, String>> replicas = new ArrayList<>();
-    topology()
-        .shard(name)
-        .ifPresent(shard ->
-            shard
-                .replicas()
-                .forEach(copy -> {
-                  Optional<CopyFailureDetector> seen = monitor.copy(name, copy.node());
-                  if (seen.map(CopyFailureDetector::isAnnounced).orElse(true)) {
-                    replicas.add(maps.replica(shard, copy, seen));
-                  }
-                }));
-    return Optional.of(replicas);
+    for (CopyLocation copy : shard.replicas()) {
+      Optional<CopyFailureDetector> seen = monitor.copy(shard.name(), copy.node());
+      if (seen.map(CopyFailureDetector::isAnnounced).orElse(true)) {
+        replicas.add(maps.replica(shard, copy, seen));
+      }
+    }
+    return replicas;
   }
 
-  @Override
-  public List<CopyView> copies(String name) {
-    List<CopyView> copies = new ArrayList<>();
-    topology()
-        .shard(name)
-        .ifPresent(shard -> {
-          copies.add(look(shard, shard.master()));
-          shard.replicas().forEach(replica -> copies.add(look(shard, replica.node())));
-        });
-    return copies;
+  private List<CopyView> copies(Shard shard) {
+    return Stream.concat(Stream.of(shard.masterCopy()), shard.replicas().stream())
+        .map(copy -> look(shard, copy.node()))
+        .toList();
   }
 
   private CopyView look(Shard shard, String node) {
@@ -201,34 +207,24 @@ public final class CoreViews implements SentinelViews {
         seen.flatMap(CopyFailureDetector::weight));
   }
 
-  @Override
-  public Optional<List<SequencedMap<String, String>>> sentinels(String name) {
-    if (!isKnown(name)) {
-      return Optional.empty();
-    }
+  private List<SequencedMap<String, String>> peers() {
     List<DownVotes> all = monitor.peers().stream().flatMap(p -> p.last().stream()).toList();
     List<SequencedMap<String, String>> sentinels = new ArrayList<>();
     for (PeerObservation peer : monitor.peers()) {
       peer.last().ifPresent(last -> sentinels.add(maps.sentinel(peer, last, all)));
     }
-    return Optional.of(sentinels);
+    return sentinels;
   }
 
-  @Override
-  public Optional<QuorumCheck> checkQuorum(String name) {
-    if (!isKnown(name)) {
-      return Optional.empty();
-    }
+  private QuorumCheck quorum() {
     Electorate electorate = monitor.electorate();
     long usable =
         electorate.voters().stream().filter(it -> monitor.sentinels().isRunning(it, nowMs)).count();
-    return Optional.of(
-        new QuorumCheck(
-            (int) usable, usable >= electorate.quorum(), usable >= electorate.majority()));
+    return new QuorumCheck(
+        (int) usable, usable >= electorate.quorum(), usable >= electorate.majority());
   }
 
-  @Override
-  public List<String> infoLines() {
+  private List<String> infoLines() {
     List<String> lines = new ArrayList<>();
     int sentinels = knownPeers() + 1;
     for (Shard shard : topology().shards()) {
@@ -273,32 +269,6 @@ public final class CoreViews implements SentinelViews {
         + sentinels;
   }
 
-  @Override
-  public long tiltMs() {
-    return tilt.activeMs(nowMs);
-  }
-
-  @Override
-  public String diskStall() {
-    return diskStall;
-  }
-
-  @Override
-  public long slowDiskWriteMs() {
-    JournalLatency latency = monitor.journalLatency();
-    return latency.isSlow(nowMs) ? latency.recentPeakMs(nowMs) : 0;
-  }
-
-  @Override
-  public int replicas() {
-    return monitor.desiredState().replicas();
-  }
-
-  @Override
-  public LeavingNodes leaving() {
-    return monitor.desiredState().leaving();
-  }
-
   /** Returns why a node cannot be removed; empty if it can. */
   public Optional<Refusal> removalRefusal(String node) {
     return monitor.members().node(node).isEmpty() && topology().shardsOn(node).isEmpty()
@@ -308,7 +278,9 @@ public final class CoreViews implements SentinelViews {
 
   /** Returns the leaving nodes with this one added. */
   public LeavingNodes leavingWith(String node) {
-    return leaving()
+    return monitor
+        .desiredState()
+        .leaving()
         .with(
             node,
             monitor
@@ -319,16 +291,14 @@ public final class CoreViews implements SentinelViews {
                 .orElse(LeavingNodes.ANY));
   }
 
-  @Override
-  public List<MoveView> moves() {
+  private List<MoveView> moves() {
     String reason = topology().awaitsKeyCheck() ? keyCheck().reason() : "";
     return topology().moves().stream()
         .map(move -> reason.isEmpty() ? describe(move) : new MoveView(move, 0, 0, reason))
         .toList();
   }
 
-  @Override
-  public KeyCheck keyCheck() {
+  private KeyCheck keyCheck() {
     return reconciler.resharding().keyCheck(topology());
   }
 
@@ -378,8 +348,7 @@ public final class CoreViews implements SentinelViews {
     return nodes.isEmpty() ? "" : move.to() + " needs more copies; unreachable: " + nodes;
   }
 
-  @Override
-  public List<ProcessView> processes() {
+  private List<ProcessView> processes() {
     List<ProcessView> processes = new ArrayList<>();
     monitor.members().nodes().forEach(node -> processes.add(describe(node)));
     monitor.members().proxies().forEach(proxy -> processes.add(describe(proxy)));
@@ -391,7 +360,6 @@ public final class CoreViews implements SentinelViews {
     return processes;
   }
 
-  @Override
   public FailureModel failureModel() {
     Set<Endpoint> usable = new HashSet<>();
     Set<Endpoint> electable = new HashSet<>();
@@ -419,24 +387,17 @@ public final class CoreViews implements SentinelViews {
         Math.max(monitor.electorate().quorum(), monitor.electorate().majority()));
   }
 
-  @Override
   public RecoveryView recovery() {
     return new RecoveryDiagnosis(config, monitor, nowMs)
         .report(topology(), reconciler.topologyRecovery());
   }
 
-  @Override
   public GroupView group() {
     return GroupDiagnosis.of(config, monitor, reconciler.groupChanges().isStarting(nowMs), nowMs);
   }
 
   private static boolean hasData(CopyView copy) {
     return !copy.down() && copy.report().filter(it -> it.progress().intact()).isPresent();
-  }
-
-  @Override
-  public List<KnownMember> members() {
-    return List.copyOf(monitor.members().membership());
   }
 
   private ProcessView describeSelf() {

@@ -144,7 +144,7 @@ public final class FaultTolerance {
     if (backups.ageSeconds() < 0) {
       return "can lose everything (no good backup known)";
     }
-    return backups.isArchiving() && backups.archiveLagMs() >= 0
+    return backups.archive() && backups.archiveLagMs() >= 0
         ? "leaves the archive"
         : "leaves the last backup";
   }

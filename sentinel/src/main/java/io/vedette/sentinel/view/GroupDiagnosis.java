@@ -4,7 +4,6 @@ import io.vedette.control.message.DownVotes;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.resp.Refusal;
-import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.SentinelGroup.Member;
@@ -41,8 +40,7 @@ final class GroupDiagnosis {
           configured,
           hasMajority,
           List.of(),
-          monitor.sentinels().configurationConflict(nowMs).stream().map(Refusal::reason).toList(),
-          monitor.releases().obstacles(nowMs));
+          monitor.sentinels().configurationConflict(nowMs).stream().map(Refusal::reason).toList());
     }
     Map<Member, Map<String, Integer>> files = new LinkedHashMap<>();
     files.put(new Member(config.control(), config.name()), AgreedSetting.allOf(config));
@@ -86,13 +84,7 @@ final class GroupDiagnosis {
       }
     }
     return new GroupView(
-        group.members(),
-        hasMajority,
-        problems,
-        disagreements(files, monitor.desiredState()),
-        group.featureLevel().isAtLeast(FeatureLevel.SUPPORTED)
-            ? List.of()
-            : monitor.releases().obstacles(nowMs));
+        group.members(), hasMajority, problems, disagreements(files, monitor.desiredState()));
   }
 
   private static List<String> disagreements(

@@ -31,4 +31,8 @@ public record ProcessView(
   public String release() {
     return notices.release().version();
   }
+
+  public String membership() {
+    return member.map(it -> it.state().text()).orElse("none");
+  }
 }

@@ -2,6 +2,7 @@ package io.vedette.sentinel.view;
 
 import io.vedette.control.message.CopyWeight;
 import io.vedette.protocol.health.RecoveryView;
+import io.vedette.protocol.status.MoveView;
 import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.Topology;
@@ -9,82 +10,80 @@ import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.placement.KeyCheck;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * A consistent read-only view of a sentinel's state for the Sentinel API.
+ * An immutable snapshot of a sentinel's state. The Sentinel API, the diagnosis, the metrics and the
+ * dashboard all derive from it.
  *
  * <p>A master is named after its shard. The database name refers to the proxy, shown as a master
  * without replicas. State maps use Redis's field names and order.
+ *
+ * @param topology the newest one known to be committed
+ * @param byName the masters that the snapshot was taken for; other names appear as unknown
+ * @param peers the state of the other sentinels
+ * @param copiesByShard each shard's copies, its master first
+ * @param infoLines the line of each master in INFO
+ * @param tiltMs for how long this sentinel has been in TILT; -1 when it is not
+ * @param diskStall why the disk keeps this sentinel from voting; empty when it does not
+ * @param slowDiskWriteMs the duration of the slowest recent journal write; 0 unless it is slow
+ * @param replicas the desired number of replicas per shard
+ * @param moves the slot migrations in execution order
+ * @param upgradeObstacles what prevents a raise of the feature level, apart from a hold
+ * @param members the current and former members, including those that send no heartbeats
  */
-public interface SentinelViews {
-  /** The newest topology known to be committed. */
-  Topology topology();
+public record SentinelViews(
+    Topology topology,
+    SequencedMap<String, MasterView> byName,
+    List<SequencedMap<String, String>> peers,
+    QuorumCheck quorum,
+    Map<String, List<CopyView>> copiesByShard,
+    List<String> infoLines,
+    long tiltMs,
+    String diskStall,
+    long slowDiskWriteMs,
+    int replicas,
+    LeavingNodes leaving,
+    List<MoveView> moves,
+    KeyCheck keyCheck,
+    FailureModel failureModel,
+    RecoveryView recovery,
+    GroupView group,
+    List<String> upgradeObstacles,
+    List<KnownMember> members) {
 
-  List<SequencedMap<String, String>> masters();
+  /** The state of a master and of its replicas. */
+  public record MasterView(
+      SequencedMap<String, String> state, List<SequencedMap<String, String>> replicas) {}
 
-  Optional<SequencedMap<String, String>> master(String name);
+  public List<SequencedMap<String, String>> masters() {
+    return byName.values().stream().map(MasterView::state).toList();
+  }
 
-  /** Returns the state of each replica; an empty optional for an unknown name. */
-  Optional<List<SequencedMap<String, String>>> replicas(String name);
+  public Optional<MasterView> master(String name) {
+    return Optional.ofNullable(byName.get(name));
+  }
 
-  /** The copies of a shard, its master first; empty for an unknown name. */
-  List<CopyView> copies(String shard);
+  public List<CopyView> copies(String shard) {
+    return copiesByShard.getOrDefault(shard, List.of());
+  }
 
   /** Returns a shard's size and load; empty until its master reports them. */
-  default Optional<CopyWeight> weight(String shard) {
+  public Optional<CopyWeight> weight(String shard) {
     return copies(shard).stream()
         .findFirst()
         .flatMap(CopyView::weight)
-        .filter(told -> !told.bands().isEmpty());
+        .filter(it -> !it.bands().isEmpty());
   }
 
-  /** The other sentinels; empty optional for an unknown name. */
-  Optional<List<SequencedMap<String, String>>> sentinels(String name);
-
-  /** The result of CKQUORUM; empty for an unknown name. */
-  Optional<QuorumCheck> checkQuorum(String name);
-
-  /** {@code name=shard-0,status=ok,address=ip:port,slaves=2,sentinels=3} for each master. */
-  List<String> infoLines();
-
-  /** For how long this sentinel has been in TILT; -1 when it is not. */
-  long tiltMs();
-
-  /** Why the disk keeps this sentinel from voting; empty when it does not. */
-  String diskStall();
-
-  /** The duration of the slowest recent journal write; 0 unless the disk is slow. */
-  long slowDiskWriteMs();
-
-  /** Returns the desired number of replicas per shard. */
-  int replicas();
-
-  /** Returns the nodes that have been asked to leave the database. */
-  LeavingNodes leaving();
-
-  /** Returns the slot migrations in execution order. */
-  List<MoveView> moves();
-
-  KeyCheck keyCheck();
-
-  /** Every process of the database, this sentinel among them. */
-  List<ProcessView> processes();
-
-  /** The availability zones, and what the loss of each would cost. */
-  default ZoneReport zones() {
-    return ZoneReport.of(failureModel());
+  /** Returns every process of the database, this sentinel among them. */
+  public List<ProcessView> processes() {
+    return failureModel.processes();
   }
 
-  FailureModel failureModel();
-
-  /** Returns the problems that prevent automatic recovery, and the recorded data losses. */
-  RecoveryView recovery();
-
-  /** The voting sentinels, and what is wrong with them. */
-  GroupView group();
-
-  /** The current and former members, including those that send this sentinel no heartbeats. */
-  List<KnownMember> members();
+  public ZoneReport zones() {
+    return ZoneReport.of(failureModel);
+  }
 }

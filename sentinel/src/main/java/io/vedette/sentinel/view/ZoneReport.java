@@ -31,8 +31,8 @@ public record ZoneReport(List<ZoneView> zones, List<String> unlabeled) {
                 zone,
                 List.copyOf(members),
                 model.shardsAtRisk(members),
-                model.shardsWithoutMajority(members),
                 model.isQuorumAtRisk(members),
+                model.shardsWithoutMajority(members),
                 model.servesWithoutSentinels(members))));
     return zones.isEmpty() ? NONE : new ZoneReport(List.copyOf(zones), List.copyOf(unlabeled));
   }

@@ -7,13 +7,13 @@ import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.RecoveryView;
-import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.DatabaseCheck;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.LeavingNodes;
+import io.vedette.protocol.topology.SentinelGroup;
 import io.vedette.protocol.topology.SettingOverrides;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRequest;
@@ -29,15 +29,11 @@ import io.vedette.sentinel.monitor.KnownMember;
 import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.placement.KeyCheck;
 import io.vedette.sentinel.view.ClusterDiagnosis;
-import io.vedette.sentinel.view.CopyView;
 import io.vedette.sentinel.view.FailureModel;
-import io.vedette.sentinel.view.MoveView;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
-import io.vedette.sentinel.view.ViewSnapshot;
-import io.vedette.sentinel.view.ZoneReport;
+import io.vedette.sentinel.view.SentinelViews.MasterView;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +46,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /** A fake sentinel with one shard, one replica and a proxy. It replies on its own thread. */
-final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseable {
+final class FakeSentinel implements SentinelControl, AutoCloseable {
   static final Endpoint PROXY = new Endpoint("127.0.0.1", 6379);
   private static final Endpoint CONTROL = new Endpoint("127.0.0.1", 9001);
 
@@ -64,13 +60,40 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   volatile String told = "";
   volatile CompletableFuture<Void> delivery = CompletableFuture.completedFuture(null);
   volatile List<String> reconnected = List.of();
+  volatile boolean hasMajority = true;
   volatile boolean shutDown;
   volatile boolean isDiagnosisBroken;
 
   @Override
   public void snapshot(Optional<String> name, Consumer<SentinelViews> answer) {
-    thread.execute(
-        () -> answer.accept(name.isEmpty() ? this : ViewSnapshot.of(this, List.of(name.get()))));
+    thread.execute(() -> answer.accept(views()));
+  }
+
+  private SentinelViews views() {
+    SequencedMap<String, MasterView> masters = new LinkedHashMap<>();
+    var replicas = List.of(state(replica.toString(), replica, "slave"));
+    masters.put("shard-0", new MasterView(state("shard-0", master, "master"), replicas));
+    masters.put("vedette", new MasterView(state("vedette", PROXY, "master"), List.of()));
+    Set<Endpoint> usable = Set.of(master);
+    return new SentinelViews(
+        topology(),
+        masters,
+        List.of(),
+        new QuorumCheck(3, true, true),
+        Map.of(),
+        List.of("name=shard-0,status=ok,address=" + master + ",slaves=1,sentinels=3"),
+        -1,
+        "",
+        0,
+        1,
+        leaving(),
+        List.of(),
+        KeyCheck.PASSED,
+        new FailureModel(topology(), processes(), usable, usable, usable, 2),
+        recovery(),
+        group(),
+        List.of(),
+        members());
   }
 
   @Override
@@ -95,14 +118,18 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
     answer.accept(Optional.of(Refusal.error("refused " + request)));
   }
 
-  @Override
-  public GroupView group() {
-    return new GroupView(List.of(), true, List.of(), List.of(), List.of());
+  private GroupView group() {
+    return new GroupView(
+        List.of(new SentinelGroup.Member(CONTROL, "sentinel-1")),
+        hasMajority,
+        List.of(),
+        List.of());
   }
 
-  @Override
-  public RecoveryView recovery() {
-    return RecoveryView.NONE;
+  private RecoveryView recovery() {
+    var copy = new RecoveryView.Holding("node-2", "running", true, 2, 700, 5);
+    var shard = new RecoveryView.BlockedShard("shard-0", false, "", List.of(copy));
+    return new RecoveryView(List.of(), List.of(), List.of(shard), "", List.of());
   }
 
   @Override
@@ -120,13 +147,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
     throw new AssertionError("nobody asks for that");
   }
 
-  @Override
-  public int replicas() {
-    return 1;
-  }
-
-  @Override
-  public LeavingNodes leaving() {
+  private LeavingNodes leaving() {
     return LeavingNodes.NONE.with("node-2", 5);
   }
 
@@ -136,16 +157,6 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
         new RemovalPlan(
             Optional.of(Refusal.error("no such node: " + node)).filter(_ -> !node.equals("node-1")),
             leaving().with(node, 17)));
-  }
-
-  @Override
-  public KeyCheck keyCheck() {
-    return KeyCheck.PASSED;
-  }
-
-  @Override
-  public List<MoveView> moves() {
-    return List.of();
   }
 
   @Override
@@ -224,8 +235,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
     return Map.of(CONTROL, 4_000L);
   }
 
-  @Override
-  public List<KnownMember> members() {
+  private List<KnownMember> members() {
     MemberAttributes node = new MemberAttributes("node-1", List.of(Role.NODE), "a", 1);
     return List.of(new KnownMember(CONTROL, 1, node, "1.2", MemberState.UNREACHABLE, 0));
   }
@@ -235,8 +245,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
     shutDown = true;
   }
 
-  @Override
-  public Topology topology() {
+  private Topology topology() {
     CopyLocation one = new CopyLocation("node-1", master, CONTROL);
     CopyLocation two = new CopyLocation("node-2", replica, new Endpoint("127.0.0.1", 9002));
     return new Topology(
@@ -252,11 +261,6 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
     };
   }
 
-  @Override
-  public List<SequencedMap<String, String>> masters() {
-    return List.of(state("shard-0", master, "master"), state("vedette", PROXY, "master"));
-  }
-
   private static SequencedMap<String, String> state(String name, Endpoint at, String flags) {
     SequencedMap<String, String> fields = new LinkedHashMap<>();
     fields.put("name", name);
@@ -268,52 +272,7 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
     return fields;
   }
 
-  @Override
-  public Optional<SequencedMap<String, String>> master(String name) {
-    return masters().stream().filter(fields -> fields.get("name").equals(name)).findFirst();
-  }
-
-  @Override
-  public Optional<List<SequencedMap<String, String>>> replicas(String name) {
-    return master(name)
-        .map(found ->
-            name.equals("vedette")
-                ? List.of()
-                : List.of(state(replica.toString(), replica, "slave")));
-  }
-
-  @Override
-  public List<CopyView> copies(String shard) {
-    return List.of();
-  }
-
-  @Override
-  public Optional<List<SequencedMap<String, String>>> sentinels(String name) {
-    return master(name).map(found -> new ArrayList<>());
-  }
-
-  @Override
-  public Optional<QuorumCheck> checkQuorum(String name) {
-    return master(name).map(found -> new QuorumCheck(3, true, true));
-  }
-
-  @Override
-  public List<String> infoLines() {
-    return List.of("name=shard-0,status=ok,address=" + master + ",slaves=1,sentinels=3");
-  }
-
-  @Override
-  public long tiltMs() {
-    return -1;
-  }
-
-  @Override
-  public String diskStall() {
-    return "";
-  }
-
-  @Override
-  public List<ProcessView> processes() {
+  private List<ProcessView> processes() {
     return List.of(
         new ProcessView(
             Role.NODE,
@@ -334,25 +293,8 @@ final class FakeSentinel implements SentinelControl, SentinelViews, AutoCloseabl
   }
 
   @Override
-  public FailureModel failureModel() {
-    return new FailureModel(topology(), processes(), Set.of(), Set.of(), Set.of(), 2);
-  }
-
-  @Override
-  public ZoneReport zones() {
-    return new ZoneReport(
-        List.of(new ZoneView("a", List.of("node-1"), List.of("shard-0"), List.of(), false, false)),
-        List.of());
-  }
-
-  @Override
   public void close() {
     thread.shutdownNow();
-  }
-
-  @Override
-  public long slowDiskWriteMs() {
-    return 0;
   }
 
   @Override

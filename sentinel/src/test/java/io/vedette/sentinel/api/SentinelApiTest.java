@@ -204,6 +204,23 @@ class SentinelApiTest {
         .contains("\"members\", [[\"roles\", [\"node\"], \"name\", \"node-1\"");
   }
 
+  /** The names follow from record components, and the tools of release 0.10 require them. */
+  @Test
+  void topologyKeepsTheFieldsOfRecoveryVotersAndUpgrade() throws IOException {
+    assertThat(client.call("SENTINEL TOPOLOGY").replace("\"", ""))
+        .contains(
+            "voter, :1]], bytes, :-1, commands-per-second, :-1]",
+            "warnings, [], certificate-days, nil]",
+            "recovery, [findings, [], data-losses, [], blocked, [[name, shard-0, has-master, :0,",
+            "cut-off-master, , copies, [[node, node-2, state, running, voter, :1, data-epoch, :2,",
+            "offset, :700, lost-bytes, :5]]]], offered-topology, , silent-nodes, []]",
+            "name, sentinel-1]], has-majority, :1, findings, [], warnings, []]",
+            "upgrade, [feature-level, :1, supported-level, :",
+            "held, :0, holds, :0, waiting-for, [], missing-defaults, [majority-election-after-",
+            "accepts-foreign-keys, :",
+            "placement-rules, [], misplaced-keys, , checked-database-id, :0]");
+  }
+
   @Test
   void errorsAreThoseOfRedis() throws IOException {
     assertThat(client.call("SENTINEL foo"))

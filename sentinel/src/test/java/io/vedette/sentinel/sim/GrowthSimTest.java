@@ -177,7 +177,7 @@ class GrowthSimTest {
     LeavingNodes leaving = sentinel.core.views(sentinel.clockMs()).leavingWith(spare.name);
     cluster.say(LeavingNodes.SETTING, leaving.toString());
     cluster.world.runFor(1_000);
-    assertThat(sentinel.core.views(sentinel.clockMs()).processes())
+    assertThat(sentinel.core.views(sentinel.clockMs()).snapshot().processes())
         .noneMatch(process -> process.name().equals(spare.name));
   }
 

@@ -101,7 +101,14 @@ class HeartbeatSimTest {
           cluster.isWriting = false;
           cluster.world.runFor(1_000);
           for (SimSentinel sentinel : cluster.sentinels.values()) {
-            assertThat(sentinel.core.views(sentinel.clockMs()).replicas(SHARD).orElseThrow())
+            assertThat(
+                    sentinel
+                        .core
+                        .views(sentinel.clockMs())
+                        .snapshot()
+                        .master(SHARD)
+                        .orElseThrow()
+                        .replicas())
                 .hasSize(2)
                 .allMatch(replica -> Long.parseLong(replica.get("last-ping-sent")) <= 2);
           }
@@ -141,7 +148,7 @@ class HeartbeatSimTest {
           cluster.nodes.values().forEach(node -> node.announced = false);
           cluster.world.runFor(520);
           for (SimSentinel sentinel : cluster.sentinels.values()) {
-            assertThat(sentinel.core.views(sentinel.clockMs()).copies(SHARD))
+            assertThat(sentinel.core.views(sentinel.clockMs()).snapshot().copies(SHARD))
                 .hasSize(3)
                 .noneMatch(copy -> copy.report().orElseThrow().announced());
           }

@@ -16,7 +16,7 @@ class MetricsSimTest {
 
   private SentinelViews views() {
     SimSentinel sentinel = cluster.sentinels.values().iterator().next();
-    return sentinel.core.views(sentinel.clockMs());
+    return sentinel.core.views(sentinel.clockMs()).snapshot();
   }
 
   private String told() {

@@ -91,10 +91,11 @@ class OrdinaryTroubleSimTest {
       cluster.masterNode("shard-1").crash();
       awaitNewMaster(cluster, "shard-1", seed, 500);
       cluster.world.runFor(2_000);
-      assertThat(full.core.views(full.clockMs()).diskStall())
+      assertThat(full.core.views(full.clockMs()).snapshot().diskStall())
           .as("seed %d", seed)
           .contains("No space left on device");
-      assertThat(full.core.views(full.clockMs()).topology()).isEqualTo(cluster.topology());
+      assertThat(full.core.views(full.clockMs()).snapshot().topology())
+          .isEqualTo(cluster.topology());
 
       full.healDisk();
       cluster.heal();

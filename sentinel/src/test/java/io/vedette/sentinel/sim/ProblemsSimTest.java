@@ -18,7 +18,7 @@ import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.json.Json;
-import io.vedette.sentinel.api.ProblemsReply;
+import io.vedette.sentinel.api.ViewReply;
 import io.vedette.sentinel.dashboard.ClusterStatsJson;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.metrics.EventCount;
@@ -77,6 +77,7 @@ class ProblemsSimTest {
     assertThat(problemsAfter(SETTLE_MS))
         .startsWith("process-down " + master.name)
         .contains("replica-missing " + SHARD);
+    assertThat(roots()).containsExactly(new Problem.Key(ProblemCode.PROCESS_DOWN, master.name));
     cluster.heal();
     assertThat(problemsAfter(SETTLE_MS)).isEmpty();
   }
@@ -112,6 +113,7 @@ class ProblemsSimTest {
     sentinels.subList(1, 3).forEach(SimSentinel::crash);
     assertThat(problemsAfter(SETTLE_MS))
         .containsSubsequence("no-quorum cluster", "writes-refused " + SHARD);
+    assertThat(roots()).extracting(Problem.Key::code).containsOnly(ProblemCode.PROCESS_DOWN);
   }
 
   @Test
@@ -131,6 +133,10 @@ class ProblemsSimTest {
         .hasValueSatisfying(it -> assertThat(it.reason()).contains("is running"));
     assertThat(problemsAfter(SETTLE_MS))
         .containsExactly("process-down proxy-1", "no-proxy cluster");
+    assertThat(Json.write(ClusterStatsJson.of(views(asked), diagnose())))
+        .contains(
+            "\"causedBy\":null",
+            "\"causedBy\":{\"code\":\"process-down\",\"subject\":\"proxy-1\"}");
     assertThat(asked.core.submit(new OperatorRequest.ForgetProxy("proxy-1"), asked.clockMs()))
         .isEmpty();
     assertThat(problemsAfter(SETTLE_MS)).isEmpty();
@@ -224,12 +230,16 @@ class ProblemsSimTest {
         .containsExactly("certificate-expired critical");
   }
 
-  private List<Problem> diagnose(Problem reported) {
+  private List<Problem> diagnose(Problem... reported) {
     return ClusterDiagnosis.of(views(asked), BackupStatus.OFF, SiteStatus.NONE, List.of(reported));
   }
 
+  private List<Problem.Key> roots() {
+    return diagnose().stream().filter(it -> it.causedBy().isEmpty()).map(Problem::key).toList();
+  }
+
   private static SentinelViews views(SimSentinel sentinel) {
-    return sentinel.core.views(sentinel.clockMs());
+    return sentinel.core.views(sentinel.clockMs()).snapshot();
   }
 
   /** Returns the code and subject of each problem, after checking that all outputs agree. */
@@ -246,13 +256,14 @@ class ProblemsSimTest {
         ClusterDiagnosis.of(views, BackupStatus.OFF, SiteStatus.NONE, reported);
 
     ReplyBuffer reply = new ReplyBuffer();
-    ProblemsReply.write(problems, reply);
+    ViewReply.write(problems, reply);
     List<String> status =
         find(
-            "(?s)code\\s+\\S+\\s+(\\S+).*?subject\\s+\\S+\\s+(\\S+)",
+            "(?s)code\\s+\\S+\\s+(\\S+)\\s+\\S+\\s+severity.*?subject\\s+\\S+\\s+(\\S+)",
             new String(reply.toByteArray(), StandardCharsets.UTF_8));
     String dashboard = Json.write(ClusterStatsJson.of(views, problems));
-    assertThat(find("\"code\":\"(.*?)\".*?\"subject\":\"(.*?)\"", dashboard)).isEqualTo(status);
+    assertThat(find("\"code\":\"([^\"]*)\",\"severity.*?\"subject\":\"(.*?)\"", dashboard))
+        .isEqualTo(status);
     String metrics =
         new String(
             SentinelMetrics.of(views, problems, new EventCount()).answer().body(),

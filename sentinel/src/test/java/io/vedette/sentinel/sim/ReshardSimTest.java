@@ -89,7 +89,7 @@ class ReshardSimTest {
     reshard(cluster, 1);
     cluster.world.runFor(5_000);
     SimSentinel sentinel = cluster.sentinels.values().iterator().next();
-    assertThat(sentinel.core.views(sentinel.clockMs()).moves().getFirst().problemReason())
+    assertThat(sentinel.core.views(sentinel.clockMs()).snapshot().moves().getFirst().trouble())
         .contains(master, "is down");
   }
 

@@ -9,7 +9,6 @@ import io.vedette.control.message.Role;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.FeatureLevel;
-import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.consensus.LedgerCodec;
@@ -18,6 +17,7 @@ import io.vedette.sentinel.consensus.LedgerState;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.failover.UpgradeStep;
 import io.vedette.sentinel.monitor.MemberReleases;
+import io.vedette.sentinel.view.SentinelViews;
 import io.vedette.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,8 +62,8 @@ class UpgradeSimTest {
     return cluster.sentinels.get(new Endpoint("s", port));
   }
 
-  private GroupView report() {
-    return sentinel(1).core.views(sentinel(1).clockMs()).group();
+  private SentinelViews views() {
+    return sentinel(1).core.views(sentinel(1).clockMs()).snapshot();
   }
 
   private Optional<Refusal> submit(int port, UpgradeStep step) {
@@ -168,7 +168,7 @@ class UpgradeSimTest {
   void theLevelRisesWhenTheLastNodeIsUpgraded() {
     start(1);
     restart(ProcessRelease.OWN, "node-1", "node-2");
-    assertThat(report().upgradeObstacles()).containsExactly("node-3 runs release 0.10.0");
+    assertThat(views().upgradeObstacles()).containsExactly("node-3 runs release 0.10.0");
     assertThat(level()).isEqualTo(FeatureLevel.PREVIOUS_RELEASE);
     restart(ProcessRelease.OWN, "node-3");
     assertThat(level()).isEqualTo(FeatureLevel.SUPPORTED);
@@ -182,7 +182,7 @@ class UpgradeSimTest {
     cluster.node("node-3").crash();
     sentinel(3).crash();
     cluster.world.runFor(2 * MemberReleases.REMEMBERED_MS);
-    assertThat(report().upgradeObstacles())
+    assertThat(views().upgradeObstacles())
         .containsExactly("node-3 is not running", "sentinel-3 (s:3) is not running");
     assertThat(level()).isEqualTo(FeatureLevel.PREVIOUS_RELEASE);
   }
@@ -283,13 +283,13 @@ class UpgradeSimTest {
     restart(PREVIOUS, master.name);
     assertThat(master.copies).isEmpty();
     assertThat(cluster.masterNode("shard-0").copies.get("shard-0").mayWrite()).isTrue();
-    assertThat(report().problems())
+    assertThat(views().group().problems())
         .singleElement()
         .asString()
         .startsWith(master.name + " runs release 0.10.0, which does not support");
     assertThat(sentinel(1).events).filteredOn(it -> it.name().equals("+too-old")).hasSize(1);
     restart(ProcessRelease.OWN, master.name);
-    assertThat(report().problems()).isEmpty();
+    assertThat(views().group().problems()).isEmpty();
     assertThat(cluster.awaitHealthy(10_000)).isNotNegative();
   }
 

@@ -13,7 +13,7 @@ import io.vedette.sentinel.effect.SentinelEvent;
 import io.vedette.sentinel.view.CoreViews;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
-import io.vedette.sentinel.view.ViewSnapshot;
+import io.vedette.sentinel.view.SentinelViews.MasterView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +28,15 @@ class ViewsSimTest {
     return cluster.sentinels.values().iterator().next();
   }
 
-  private CoreViews views() {
+  private SentinelViews views() {
+    return live().snapshot();
+  }
+
+  private MasterView master(String name) {
+    return views().master(name).orElseThrow();
+  }
+
+  private CoreViews live() {
     return sentinel().core.views(sentinel().clockMs());
   }
 
@@ -51,7 +59,7 @@ class ViewsSimTest {
   @Test
   void stateMapsHaveRedisFieldsInRedisOrder() {
     start();
-    assertThat(views().master("shard-0").orElseThrow().keySet())
+    assertThat(master("shard-0").state().keySet())
         .containsExactly(
             "name",
             "ip",
@@ -73,26 +81,24 @@ class ViewsSimTest {
             "quorum",
             "failover-timeout",
             "parallel-syncs");
-    assertThat(views().master("shard-0").orElseThrow())
+    assertThat(master("shard-0").state())
         .containsEntry("flags", "master")
         .containsEntry("num-slaves", "2")
         .containsEntry("num-other-sentinels", "2");
-    assertThat(views().replicas("shard-0").orElseThrow())
+    assertThat(master("shard-0").replicas())
         .hasSize(2)
         .allSatisfy(replica ->
             assertThat(replica)
                 .containsEntry("flags", "slave")
                 .containsEntry("master-link-status", "ok")
                 .containsKeys("slave-repl-offset", "replica-announced", "slave-priority"));
-    assertThat(views().sentinels("shard-0").orElseThrow())
+    assertThat(views().peers())
         .hasSize(2)
         .allSatisfy(peer -> assertThat(peer).containsKeys("last-hello-message", "voted-leader"));
-    assertThat(views().checkQuorum("shard-0").orElseThrow().text())
-        .startsWith("OK 3 usable Sentinels.");
+    assertThat(views().quorum().text()).startsWith("OK 3 usable Sentinels.");
     assertThat(views().infoLines().getFirst())
         .isEqualTo("name=shard-0,status=ok,address=node:10100,slaves=2,sentinels=3");
     assertThat(views().master("nobody")).isEmpty();
-    assertThat(views().replicas("nobody")).isEmpty();
   }
 
   @Test
@@ -130,9 +136,9 @@ class ViewsSimTest {
           assertThat(event.name()).isEqualTo("+switch-master");
           assertThat(event.payload()).matches("shard-1 node 10201 node 10[13]01");
         });
-    assertThat(views().masterAddress("shard-1").orElseThrow())
+    assertThat(live().masterAddress("shard-1").orElseThrow())
         .isNotEqualTo(new Endpoint("node", 10_201));
-    assertThat(views().replicas("shard-1").orElseThrow())
+    assertThat(master("shard-1").replicas())
         .anySatisfy(replica -> assertThat(replica.get("flags")).contains("s_down,slave"));
   }
 
@@ -166,7 +172,7 @@ class ViewsSimTest {
     start();
     announceProxy(sentinel(), "proxy-1", 6001, 7001, new ExternalAddress("", 30_001, 31_001));
     cluster.world.runFor(2_000);
-    assertThat(views().masterAddress(Cluster.DATABASE)).contains(new Endpoint("proxy", 30_001));
+    assertThat(live().masterAddress(Cluster.DATABASE)).contains(new Endpoint("proxy", 30_001));
     assertThat(replicaPorts()).containsExactly("31001");
     assertThat(views().processes())
         .extracting(ProcessView::endpoint)
@@ -187,16 +193,16 @@ class ViewsSimTest {
     cluster.world.runFor(500);
     announceProxy("proxy-1", 6001);
     cluster.world.runFor(2_000);
-    assertThat(views().masterAddress(Cluster.DATABASE)).contains(new Endpoint("proxy", 6002));
+    assertThat(live().masterAddress(Cluster.DATABASE)).contains(new Endpoint("proxy", 6002));
     sentinel().events.clear();
     announceProxy("proxy-1", 6001);
     cluster.world.runFor(2_000);
-    assertThat(views().masterAddress(Cluster.DATABASE)).contains(new Endpoint("proxy", 6001));
+    assertThat(live().masterAddress(Cluster.DATABASE)).contains(new Endpoint("proxy", 6001));
     assertThat(sentinel().events)
         .containsOnlyOnce(new SentinelEvent("+switch-master", "sim proxy 6002 proxy 6001"));
     announceProxy("proxy-2", 6002);
     cluster.world.runFor(500);
-    assertThat(views().masterAddress(Cluster.DATABASE)).contains(new Endpoint("proxy", 6001));
+    assertThat(live().masterAddress(Cluster.DATABASE)).contains(new Endpoint("proxy", 6001));
   }
 
   @Test
@@ -208,7 +214,7 @@ class ViewsSimTest {
     announceProxy("proxy-2", 6002);
     announceProxy("proxy-3", 6003);
     assertThat(replicaPorts()).containsExactly("6002", "6003");
-    assertThat(views().master(Cluster.DATABASE).orElseThrow()).containsEntry("num-slaves", "2");
+    assertThat(master(Cluster.DATABASE).state()).containsEntry("num-slaves", "2");
   }
 
   @Test
@@ -222,7 +228,7 @@ class ViewsSimTest {
     announceProxy(sentinel(), "proxy-3", 6003, 7003);
     cluster.world.runFor(500);
     assertThat(replicaPorts()).containsExactly("7001", "7003");
-    assertThat(views().master(Cluster.DATABASE).orElseThrow()).containsEntry("num-slaves", "2");
+    assertThat(master(Cluster.DATABASE).state()).containsEntry("num-slaves", "2");
     assertThat(views().infoLines().getLast())
         .isEqualTo("name=sim,status=ok,address=proxy:6001,slaves=2,sentinels=3");
     cluster.world.runFor(4_000);
@@ -257,7 +263,7 @@ class ViewsSimTest {
     start();
     runWithProxies(List.of(6001), List.of(6002));
     assertThat(advertisedPorts()).containsOnly(6002);
-    assertThat(views().master(Cluster.DATABASE).orElseThrow()).containsEntry("flags", "master");
+    assertThat(master(Cluster.DATABASE).state()).containsEntry("flags", "master");
   }
 
   @Test
@@ -312,15 +318,12 @@ class ViewsSimTest {
   }
 
   @Test
-  void aSnapshotAnswersLikeTheLiveViewsAndDoesNotChange() {
+  void aSnapshotHasTheRequestedMastersAndDoesNotChange() {
     start();
-    SentinelViews live = views();
-    List<String> names = live.masters().stream().map(master -> master.get("name")).toList();
-    SentinelViews snapshot = ViewSnapshot.of(live, names);
-    assertThat(snapshot.masters()).isNotEmpty().isEqualTo(live.masters());
-    assertThat(snapshot.replicas("shard-0")).isEqualTo(live.replicas("shard-0"));
-    assertThat(snapshot.sentinels("shard-0")).isEqualTo(live.sentinels("shard-0"));
-    assertThat(ViewSnapshot.of(live, List.of("unknown")).master("unknown")).isEmpty();
+    SentinelViews snapshot = views();
+    assertThat(snapshot.masters()).hasSize(3);
+    assertThat(live().snapshot(List.of("shard-1", "unknown")).masters())
+        .containsExactly(master("shard-1").state());
     String before = snapshot.toString();
     cluster.masterNode("shard-0").crash();
     cluster.world.runFor(2_000);
@@ -328,7 +331,7 @@ class ViewsSimTest {
   }
 
   private List<String> replicaPorts() {
-    return views().replicas(Cluster.DATABASE).orElseThrow().stream()
+    return master(Cluster.DATABASE).replicas().stream()
         .map(replica -> replica.get("port"))
         .toList();
   }
@@ -338,7 +341,7 @@ class ViewsSimTest {
     start();
     cluster.node("node-2").announced = false;
     cluster.world.runFor(500);
-    assertThat(views().replicas("shard-0").orElseThrow())
+    assertThat(master("shard-0").replicas())
         .singleElement()
         .satisfies(replica -> assertThat(replica).containsEntry("port", "10300"));
   }
@@ -348,8 +351,7 @@ class ViewsSimTest {
     start();
     cluster.sentinels.values().stream().skip(1).forEach(Process::crash);
     cluster.world.runFor(2_000);
-    assertThat(views().checkQuorum("shard-0").orElseThrow().text())
-        .startsWith("NOQUORUM 1 usable Sentinels.");
+    assertThat(views().quorum().text()).startsWith("NOQUORUM 1 usable Sentinels.");
     cluster.masterNode("shard-0").crash();
     cluster.world.runFor(3_000);
     assertThat(views().topology().shard("shard-0").orElseThrow().master())

@@ -37,7 +37,7 @@ class ZoneSimTest {
 
   private static List<String> warnings(Cluster cluster) {
     SimSentinel sentinel = cluster.sentinels.values().iterator().next();
-    return sentinel.core.views(sentinel.clockMs()).zones().warnings();
+    return sentinel.core.views(sentinel.clockMs()).snapshot().zones().warnings();
   }
 
   private static void assertSettlesSpread(Cluster cluster, long seed) {

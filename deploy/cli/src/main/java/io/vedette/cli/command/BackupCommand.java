@@ -137,7 +137,7 @@ final class BackupCommand implements Callable<Integer> {
     if (shards.isEmpty()) {
       throw new ClusterException("0 of " + inventory.shards() + " shards have a master");
     }
-    if (!new ReshardClient(inventory, line -> {}).currentMoves().isEmpty()) {
+    if (!new ReshardClient(inventory, line -> {}).topology().moves().isEmpty()) {
       throw new ClusterException(
           "cannot back up during a slot migration, because some keys exist on two shards;"
               + " wait for the reshard to finish, or run 'vedette reshard --cancel'");

@@ -26,6 +26,7 @@ import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.SiteClient;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.SiteStatus;
+import io.vedette.runtime.json.Json;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -182,7 +183,7 @@ public final class LocalClusterCommands {
       printDashboard(state);
       System.out.println();
       ClusterView view = ClusterView.look(state.inventory());
-      System.out.print(StatusReport.text(view, StatusReport.site(view)));
+      System.out.print(StatusReport.text(ClusterStatus.of(view)));
       placement.ifPresent(wanted -> warnIfDifferent(wanted, view));
       return 0;
     }
@@ -329,16 +330,16 @@ public final class LocalClusterCommands {
       while (true) {
         try {
           ClusterView view = cluster.survey().viewWithHttpPorts();
-          SiteStatus site = StatusReport.site(view);
-          // Rolling restarts wait for this cluster, and must not depend on the other site.
-          boolean isReady =
-              (waitSeconds > 0 ? view.missing() : StatusReport.missing(view, site)).isEmpty();
-          if (isReady || System.nanoTime() - deadlineNs >= 0) {
+          if (view.obstacles().isEmpty() || System.nanoTime() - deadlineNs >= 0) {
+            ClusterStatus status = ClusterStatus.of(view);
             System.out.println(
                 json
-                    ? StatusReport.json(view, site)
-                    : StatusReport.text(view, site).stripTrailing());
-            return isReady ? 0 : NOT_READY;
+                    ? Json.write(StatusJson.of(status))
+                    : StatusReport.text(status).stripTrailing());
+            // Rolling restarts wait for this cluster, and must not depend on the other site.
+            return (waitSeconds > 0 ? view.obstacles() : status.obstacles()).isEmpty()
+                ? 0
+                : NOT_READY;
           }
         } catch (NoSentinelReachableException e) {
           // The sentinels, too, may have been started a moment ago.

@@ -2,8 +2,8 @@ package io.vedette.cli.command;
 
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.text.TextTable;
-import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.RecoveryClient.Survey;
+import io.vedette.cluster.view.SentinelReport;
 import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.health.RecoveryView.BlockedShard;
 import io.vedette.protocol.health.RecoveryView.Holding;
@@ -89,14 +89,14 @@ final class RecoveryPlan {
   }
 
   private void describeSentinels(Survey survey) {
-    for (ClusterView.SentinelView sentinel : survey.sentinels()) {
+    for (SentinelReport sentinel : survey.sentinels()) {
       String holding =
           sentinel.epoch() == 0 ? "no topology" : "topology of epoch " + sentinel.epoch();
       line(
           "sentinel "
               + sentinel.address()
               + "  "
-              + (sentinel.reachable() ? holding : "not responding"));
+              + (sentinel.isReachable() ? holding : sentinel.outcome().text()));
     }
   }
 
@@ -220,7 +220,7 @@ final class RecoveryPlan {
   private static String cost(Holding copy, BlockedShard shard, List<String> down) {
     Holding newest = Collections.max(shard.copies(), Holding.AGE);
     List<String> losses = new ArrayList<>();
-    if (copy.offsetBytes() == 0 && (newest.offsetBytes() > 0 || !down.isEmpty())) {
+    if (copy.offset() == 0 && (newest.offset() > 0 || !down.isEmpty())) {
       return "loses ALL data of " + shard.name() + ", because this copy is empty";
     }
     if (newest.dataEpoch() > copy.dataEpoch()) {
@@ -230,15 +230,15 @@ final class RecoveryPlan {
               + ", which "
               + newest.node()
               + " has reported");
-    } else if (newest.offsetBytes() > copy.offsetBytes()) {
+    } else if (newest.offset() > copy.offset()) {
       losses.add(
-          (newest.offsetBytes() - copy.offsetBytes())
+          (newest.offset() - copy.offset())
               + " bytes of the replication stream that "
               + newest.node()
               + " has reported");
     }
     for (Holding other : shard.copies()) {
-      long missingBytes = other.offsetBytes() + other.lostBytes() - copy.offsetBytes();
+      long missingBytes = other.offset() + other.lostBytes() - copy.offset();
       if (other.lostBytes() > 0 && missingBytes > 0) {
         losses.add(missingBytes + " bytes that the previous directory of " + other.node() + " had");
       }
@@ -256,14 +256,14 @@ final class RecoveryPlan {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("NODE", "STATE", "VOTER", "DATA EPOCH", "OFFSET"));
     for (Holding copy : shard.copies()) {
-      boolean isKnown = copy.offsetBytes() >= 0 && !copy.isLoading();
+      boolean isKnown = copy.offset() >= 0 && !copy.isLoading();
       rows.add(
           List.of(
               copy.node(),
               copy.state(),
               copy.isVoter() ? "yes" : "no",
               isKnown ? Long.toString(copy.dataEpoch()) : "?",
-              isKnown ? copy.offsetBytes() + (copy.isDown() ? " (last report)" : "") : "?"));
+              isKnown ? copy.offset() + (copy.isDown() ? " (last report)" : "") : "?"));
     }
     return TextTable.draw(rows);
   }

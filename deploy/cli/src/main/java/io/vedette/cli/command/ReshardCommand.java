@@ -9,9 +9,10 @@ import io.vedette.cluster.option.ClusterSelection;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ReshardClient;
-import io.vedette.cluster.view.ShardLayout;
+import io.vedette.cluster.view.SentinelReport;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.protocol.status.ClusterDocument;
 import io.vedette.protocol.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,9 +97,9 @@ final class ReshardCommand implements Callable<Integer> {
     ReshardClient client = new ReshardClient(inventory, System.out::println);
     // The masters check their keys too, but only after the sentinels have created the new shards.
     if (!operation.cancels && !isDryRun) {
-      ShardLayout layout = client.layout();
-      if (layout.acceptsForeignKeys() || layout.hasMisplacedKeys()) {
-        requireNoMisplacedKeys(inventory, layout.checksKeys());
+      ClusterDocument layout = client.topology();
+      if (layout.upgrade().acceptsForeignKeys() || layout.hasMisplacedKeys()) {
+        requireNoMisplacedKeys(inventory, layout.misplacedKeys().isPresent());
       }
     }
     try {
@@ -126,7 +127,7 @@ final class ReshardCommand implements Callable<Integer> {
         return 0;
       }
     } else {
-      advise(inventory, client.layout(), newPlacement);
+      advise(inventory, client.topology(), newPlacement);
       if (isDryRun) {
         return 0;
       }
@@ -185,8 +186,8 @@ final class ReshardCommand implements Callable<Integer> {
   }
 
   private void advise(
-      ClusterInventory inventory, ShardLayout layout, Optional<KeyPlacement> newPlacement) {
-    int shards = Objects.requireNonNullElse(operation.shards, Math.max(2, layout.shards()));
+      ClusterInventory inventory, ClusterDocument layout, Optional<KeyPlacement> newPlacement) {
+    int shards = Objects.requireNonNullElse(operation.shards, Math.max(2, layout.shards().size()));
     if (shards == 1 && !isDryRun) {
       return;
     }
@@ -208,11 +209,14 @@ final class ReshardCommand implements Callable<Integer> {
     }
     if (advice.hasRules()) {
       sampling
-          .fetchSizes(layout.masters())
+          .fetchSizes(
+              layout.shards().stream().map(it -> SentinelReport.addressOf(it.master())).toList())
           .flatMap(advice::sizeWarning)
           .ifPresent(System.out::println);
     }
-    if (advice.hasSuggestion() && newPlacement.isEmpty() && (layout.shards() > 1 || !isDryRun)) {
+    if (advice.hasSuggestion()
+        && newPlacement.isEmpty()
+        && (layout.shards().size() > 1 || !isDryRun)) {
       System.out.println(
           "to use those rules later, pass them to 'vedette reshard --shards 1', then add shards again");
     }

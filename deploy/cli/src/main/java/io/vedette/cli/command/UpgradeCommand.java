@@ -11,7 +11,7 @@ import io.vedette.cluster.text.TextTable;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.UpgradeClient;
-import io.vedette.cluster.view.UpgradeView;
+import io.vedette.protocol.status.UpgradeView;
 import io.vedette.protocol.topology.SentinelGroup;
 import java.io.IOException;
 import java.time.Duration;
@@ -138,7 +138,8 @@ final class UpgradeCommand implements Runnable {
               .proxy()
               .orElseThrow(() -> new ClusterException("no proxy is known; start one first"));
       try (RespClient proxy = RespClient.connect(address, TIMEOUT_MS, inventory.access())) {
-        Map<String, String> missing = new HashMap<>(view.missingDefaults());
+        Map<String, String> missing = new HashMap<>();
+        view.missingDefaults().forEach((name, value) -> missing.put(name, value.toString()));
         for (Setting safe : DurabilityPreset.SAFE.settings()) {
           // Any other value is the operator's own choice.
           if (proxy.require("CONFIG", "GET", safe.directive()).items().getLast().is("no")) {

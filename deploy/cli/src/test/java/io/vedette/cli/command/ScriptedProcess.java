@@ -88,10 +88,11 @@ final class ScriptedProcess implements AutoCloseable {
     overrides = List.of(namesAndValues);
   }
 
-  /** Sets the reply to {@code SENTINEL PROBLEMS}. */
+  /** Sets the reply to {@code SENTINEL PROBLEMS}, without a cause, as release 0.10 sends it. */
   void report(Problem problem) {
-    List<String> fields = new ArrayList<>();
-    problem.fields().forEach((name, value) -> fields.addAll(List.of(name, value)));
+    List<String> fields = new ArrayList<>(List.of("code", problem.code().text()));
+    fields.addAll(List.of("subject", problem.subject(), "cause", problem.cause()));
+    fields.addAll(List.of("remedy", problem.remedy()));
     problems = List.of(fields);
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cluster.PrivateFile;
 import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCauses;
 import io.vedette.protocol.health.ProblemCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -45,22 +47,65 @@ class StatusTest {
 
   @Test
   void consequencesFollowTheirCause() {
+    Problem down = ProblemCode.PROCESS_DOWN.of("s1", "down", "a");
     List<Problem> problems =
-        List.of(
-            ProblemCode.PROCESS_DOWN.of("s1", "down", "a"),
-                ProblemCode.NO_QUORUM.of("cluster", "no quorum", "b"),
-            ProblemCode.DISK_SLOW.of("n1", "slow", "c"),
-                ProblemCode.BACKUP_FAILING.of("cluster", "no backups", "d"));
-    assertThat(
-            StatusReport.verdict(problems, List.of("down; a"))
-                .lines()
-                .filter(it -> it.contains(":")))
+        new ProblemCauses(Map.of(), List.of("s1"), List.of())
+            .link(
+                List.of(
+                    down,
+                    ProblemCode.NO_QUORUM.of("cluster", "no quorum", "b"),
+                    ProblemCode.DISK_SLOW.of("n1", "slow", "c"),
+                    ProblemCode.BACKUP_FAILING.of("cluster", "no backups", "d")));
+    assertThat(StatusReport.verdict(problems, List.of(down)).lines().filter(it -> it.contains(":")))
         .containsExactly(
             "warning: slow [disk-slow]",
             "not ready:",
             "  warning: down [process-down]",
             "      critical: no quorum [no-quorum]",
             "      warning: no backups [backup-failing]");
+  }
+
+  @Test
+  void aDeadNodeIsOneProblemWithItsEffects() throws IOException {
+    try (ScriptedProcess sentinel = new ScriptedProcess();
+        ScriptedProcess master = new ScriptedProcess();
+        ScriptedProcess dead = new ScriptedProcess()) {
+      answerAsCluster(
+          sentinel, master.entry("node", "node-1", true), dead.entry("node", "node-2", false));
+      sentinel.report(ProblemCode.REPLICA_MISSING.of("shard-0", "in other words"));
+      master.answer(_ -> List.of("master", 0, List.of()));
+      dead.answer(_ -> List.of());
+      String address = sentinel.address().toString();
+
+      assertThat(status("--sentinel", address).lines().filter(it -> it.contains("warning:")))
+          .containsExactly(
+              "  warning: node-2 is unreachable from all sentinels [process-down]",
+              "      warning: shard-0: 0 of 1 replicas in sync [replica-missing]");
+      assertThat(status("--json", "--sentinel", address))
+          .containsSubsequence(
+              "\"causedBy\":null",
+              "\"causedBy\":{\"code\":\"process-down\",\"subject\":\"node-2\"}");
+    }
+  }
+
+  @Test
+  void aMasterThatHandsOverIsRecognizedByTheErrorCode() throws IOException {
+    try (ScriptedProcess sentinel = new ScriptedProcess();
+        ScriptedProcess node = new ScriptedProcess()) {
+      List<Object> copy = node.entry("node", "node-1", true);
+      answerAsCluster(sentinel, copy, copy);
+      var refusal = new ScriptedProcess.ErrorReply("READONLY in any words");
+      node.answer(it -> it.startsWith("DEL") ? refusal : List.of("master", 0, List.of()));
+      String address = sentinel.address().toString();
+
+      assertThat(status("--sentinel", address))
+          .contains("[probe-failed]")
+          .doesNotContain("critical");
+      sentinel.report(ProblemCode.WRITES_REFUSED.of("shard-0", "no lease"));
+      assertThat(status("--sentinel", address))
+          .contains("[writes-refused]")
+          .doesNotContain("[probe-failed]");
+    }
   }
 
   @Test
@@ -219,6 +264,13 @@ class StatusTest {
       assertThat(status("--sentinel", sentinel.address().toString()))
           .containsSubsequence("not ready:", "at feature level 4", "vedette upgrade finish");
     }
+  }
+
+  private static void answerAsCluster(
+      ScriptedProcess sentinel, List<Object> master, List<Object> replica) {
+    List<?> processes = List.of(master, replica, sentinel.entry("sentinel", "sentinel-1", true));
+    List<?> shards = List.of(ScriptedProcess.shard(master, replica));
+    sentinel.answerAsSentinel(_ -> List.of("epoch", 1, "shards", shards, "processes", processes));
   }
 
   private static Object[] membership(String release, String state) {

@@ -12,8 +12,7 @@ import io.vedette.cluster.process.Launcher;
 import io.vedette.cluster.process.ProgressDetector;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.SentinelGroupClient;
-import io.vedette.protocol.resp.ErrorCode;
-import io.vedette.protocol.topology.SiteRole;
+import io.vedette.cluster.view.SentinelReport;
 import io.vedette.runtime.MonotonicClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -72,7 +71,7 @@ final class ReadinessCheck {
                   .count();
           boolean haveAllReported =
               view.gaps().isEmpty()
-                  && view.sentinels().stream().allMatch(ClusterView.SentinelView::reachable);
+                  && view.sentinels().stream().allMatch(SentinelReport::isReachable);
           if (!view.group().hasMajority() && 2 * kept <= voters.size() && haveAllReported) {
             progress.accept("the sentinels have new ports; recording them");
             new SentinelGroupClient(state.inventory(), timeout, progress).forgetStopped();
@@ -86,7 +85,7 @@ final class ReadinessCheck {
       starting.removeIf(ReadinessCheck::isListening);
       ClusterView view = ClusterView.look(state.inventory());
       repair.accept(view);
-      List<String> missing = view.missing().stream().filter(ReadinessCheck::isAwaited).toList();
+      List<String> missing = view.missingForStart();
       if (missing.isEmpty()) {
         return;
       }
@@ -123,12 +122,6 @@ final class ReadinessCheck {
     return (started.isEmpty() ? "" : "started " + ClusterMember.names(started) + "; ")
         + "starting "
         + ClusterMember.names(starting);
-  }
-
-  /** A fenced site, or one without its archive, must keep running so that it can be repaired. */
-  private static boolean isAwaited(String problem) {
-    return !problem.contains(ErrorCode.READONLY_SITE.prefix())
-        || problem.endsWith(SiteRole.SYNCING.writeRefusal().reply());
   }
 
   private void requireAlive(Running one) {

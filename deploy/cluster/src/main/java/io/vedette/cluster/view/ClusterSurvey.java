@@ -12,23 +12,16 @@ import io.vedette.cluster.SlotTags;
 import io.vedette.cluster.Timeout;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
+import io.vedette.cluster.view.ClusterView.FailedWrite;
 import io.vedette.cluster.view.ClusterView.ProxyView;
-import io.vedette.cluster.view.ClusterView.SentinelView;
-import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
-import io.vedette.protocol.health.RecoveryView;
-import io.vedette.protocol.resp.ErrorCode;
-import io.vedette.protocol.slot.KeyPlacement;
-import io.vedette.protocol.topology.GroupView;
-import io.vedette.protocol.topology.SiteRole;
+import io.vedette.protocol.status.ClusterDocument.CopyEntry;
+import io.vedette.protocol.status.ClusterDocument.ShardEntry;
 import io.vedette.protocol.topology.SlotSet;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.runtime.MonotonicClock;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -121,72 +114,54 @@ public final class ClusterSurvey {
 
   private ClusterView view(UnaryOperator<ClusterInventory> completion) {
     Supplier<ClusterInventory> completed = Parallel.start(() -> completion.apply(inventory));
-    List<Entry> sentinels = inventory.members(ProcessRole.SENTINEL);
-    List<SentinelReport> reports = Parallel.each(sentinels, this::querySentinel);
-    Optional<SentinelReport> any = SentinelReport.newest(reports);
-    Optional<SentinelReport> latest = any.filter(one -> !one.shards().isEmpty());
-    List<Reply> listed = latest.map(SentinelReport::shards).orElse(List.of());
+    List<SentinelReport> reports =
+        Parallel.each(inventory.members(ProcessRole.SENTINEL), this::querySentinel);
+    Optional<SentinelReport> newest = SentinelReport.newest(reports);
+    List<ShardEntry> listed = SentinelReport.newestDocument(reports).shards();
     Supplier<List<ShardView>> shards =
-        Parallel.start(() -> Parallel.each(listed, shard -> queryShard(shard.fields())));
+        Parallel.start(() -> Parallel.each(listed, this::queryShard));
     BooleanSupplier hasMasters =
         () -> !listed.isEmpty() && shards.get().stream().allMatch(it -> it.master().isMaster());
     // Without a sentinel, only a write through a proxy can show that the masters still serve.
-    boolean hasSentinel = reports.stream().anyMatch(SentinelReport::isReachable);
     Supplier<List<ProxyView>> proxies =
         Parallel.start(() ->
-            hasSentinel
+            newest.isPresent()
                 ? queryProxies(hasMasters, "DBSIZE")
                 : queryProxies(() -> true, writeToAllShards()));
     List<ShardView> served = shards.get().stream().filter(it -> it.master().isMaster()).toList();
-    List<Optional<Problem>> refusals =
-        Parallel.each(served, shard -> refusal(shard, inventory.access()));
+    List<FailedWrite> failedWrites =
+        Parallel.each(served, this::probeWrite).stream().flatMap(Optional::stream).toList();
+    int replicas = listed.isEmpty() ? inventory.replicas() : newest.get().number("replicas");
     return new ClusterView(
-        completed
-            .get()
-            .withReplicas(latest.map(it -> it.number("replicas")).orElse(inventory.replicas())),
-        reports.stream().map(it -> new SentinelView(it.from(), it.refusal(), it.epoch())).toList(),
-        shards.get(),
-        nodes(listed),
-        gaps(inventory, sentinels, reports),
-        refusals.stream().flatMap(Optional::stream).toList(),
-        proxies.get(),
-        MemberView.latest(reports),
-        latest.map(SentinelReport::zones).orElse(List.of()),
-        latest.map(SentinelReport::zoneWarnings).orElse(List.of()),
-        any.map(SentinelReport::recovery).orElse(RecoveryView.NONE),
-        any.map(SentinelReport::group).orElse(GroupView.NONE),
-        UpgradeView.newest(reports),
-        NoticeView.of(reports),
-        any.map(SentinelReport::moves).orElse(List.of()),
-        any.map(SentinelReport::placement).orElse(KeyPlacement.DEFAULT));
+        completed.get().withReplicas(replicas), reports, shards.get(), failedWrites, proxies.get());
   }
 
   private SentinelReport querySentinel(Entry sentinel) {
     return failed.stream()
-        .filter(report -> report.from().equals(sentinel.address()))
+        .filter(report -> report.address().equals(sentinel.address()))
         .findAny()
         .orElseGet(() -> SentinelReport.ask(sentinel.address(), inventory.access()));
   }
 
-  private ShardView queryShard(Map<String, Reply> shard) {
+  private ShardView queryShard(ShardEntry shard) {
     // Query the master before and after the replicas. The first offset defines "in sync" while
     // clients write; the second keeps replicas from appearing to be ahead of the master.
-    CopyInfo before = queryCopyInfo(shard.get("master"));
+    CopyInfo before = queryCopyInfo(shard.master());
     List<CopyInfo> replicas =
-        Parallel.each(shard.get("replicas").items(), it -> queryReplica(it, before.offsetBytes()));
+        Parallel.each(shard.replicas(), it -> queryReplica(it, before.offsetBytes()));
     return new ShardView(
-        shard.get("name").text(),
-        shard.get("slots").text(),
-        Long.parseLong(shard.get("epoch").text()),
+        shard.name(),
+        shard.slots(),
+        shard.epoch(),
         before.offsetBytes(),
-        before.reachable() ? queryCopyInfo(shard.get("master")) : before,
+        before.reachable() ? queryCopyInfo(shard.master()) : before,
         replicas,
-        Long.parseLong(shard.get("bytes").text()),
-        Long.parseLong(shard.get("commands-per-second").text()));
+        shard.bytes(),
+        shard.commandsPerSecond());
   }
 
   /** Asks a replica that is behind once more, because the missing bytes may be in flight. */
-  private CopyInfo queryReplica(Reply copy, long masterOffsetBytes) {
+  private CopyInfo queryReplica(CopyEntry copy, long masterOffsetBytes) {
     CopyInfo replica = queryCopyInfo(copy);
     if (!replica.follows() || replica.offsetBytes() >= masterOffsetBytes) {
       return replica;
@@ -195,8 +170,8 @@ public final class ClusterSurvey {
     return queryCopyInfo(copy);
   }
 
-  private CopyInfo queryCopyInfo(Reply copy) {
-    return CopyInfo.ask(SentinelReport.address(copy.fields()), inventory.access());
+  private CopyInfo queryCopyInfo(CopyEntry copy) {
+    return CopyInfo.ask(SentinelReport.addressOf(copy), inventory.access());
   }
 
   private List<ProxyView> queryProxies(BooleanSupplier hasMasters, String... probe) {
@@ -242,58 +217,23 @@ public final class ClusterSurvey {
         .toArray(String[]::new);
   }
 
-  private static Optional<Problem> refusal(ShardView shard, ClientAccess access) {
-    try (RespClient client = RespClient.connect(shard.master().address(), TIMEOUT_MS, access)) {
-      // Deletes nothing, but is refused exactly where a write would be.
-      Reply reply = client.call("DEL", keyIn(SlotSet.parse(shard.slots())));
-      return reply instanceof Reply.Failure(String message)
-              && !message.equals(SiteRole.STANDBY.writeRefusal().reply())
-          ? Optional.of(refusal(shard.name(), message))
+  private Optional<FailedWrite> probeWrite(ShardView shard) {
+    // Deletes nothing, but is refused exactly where a write would be.
+    String[] probe = {"DEL", keyIn(SlotSet.parse(shard.slots()))};
+    try {
+      Reply reply =
+          RespClient.callOnce(shard.master().address(), TIMEOUT_MS, inventory.access(), probe);
+      return reply instanceof Reply.Failure failure
+          ? FailedWrite.of(shard.name(), failure.refusal())
           : Optional.empty();
     } catch (IOException e) {
-      return Optional.of(
-          ProblemCode.PROBE_FAILED.of(shard.name(), shard.name() + ": " + e.getMessage()));
+      String cause = shard.name() + ": " + e.getMessage();
+      return Optional.of(new FailedWrite(ProblemCode.PROBE_FAILED.of(shard.name(), cause), false));
     }
-  }
-
-  /** The proxies hold the writes during a handover of a master or of slots, so none fails. */
-  static Problem refusal(String shard, String error) {
-    return error.startsWith(ErrorCode.MOVED.prefix()) || error.contains("is handing over")
-        ? ProblemCode.PROBE_FAILED.of(shard, shard + ": " + error, "wait for the handover to end")
-        : ProblemCode.WRITES_REFUSED.of(shard, shard + ": " + error);
   }
 
   /** Returns a key in these slots, because a shard may reject keys of other slots. */
   private static String keyIn(SlotSet slots) {
     return "vedette:ready{" + (slots.isEmpty() ? "0" : SlotTags.within(slots)) + "}";
-  }
-
-  private static List<Problem> gaps(
-      ClusterInventory inventory, List<Entry> sentinels, List<SentinelReport> reports) {
-    List<String> running =
-        inventory.processes().stream()
-            .filter(one -> one.condition() == Condition.RUNNING)
-            .map(Entry::name)
-            .toList();
-    List<Problem> gaps = new ArrayList<>();
-    for (int i = 0; i < reports.size(); i++) {
-      if (reports.get(i).isReachable()) {
-        gaps.addAll(
-            ConnectivityCheck.gaps(sentinels.get(i).name(), reports.get(i).processes(), running));
-      }
-    }
-    return gaps;
-  }
-
-  private static Map<Address, String> nodes(List<Reply> shards) {
-    Map<Address, String> nodes = new HashMap<>();
-    for (Reply shard : shards) {
-      Stream.concat(
-              Stream.of(shard.fields().get("master")),
-              shard.fields().get("replicas").items().stream())
-          .map(Reply::fields)
-          .forEach(copy -> nodes.put(SentinelReport.address(copy), copy.get("node").text()));
-    }
-    return nodes;
   }
 }

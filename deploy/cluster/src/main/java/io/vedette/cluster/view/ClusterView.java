@@ -1,63 +1,67 @@
 package io.vedette.cluster.view;
 
 import io.vedette.client.Address;
+import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
+import io.vedette.cluster.Parallel;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
-import io.vedette.protocol.health.RecoveryView;
 import io.vedette.protocol.health.ZoneView;
+import io.vedette.protocol.resp.ErrorCode;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.protocol.status.ClusterDocument;
+import io.vedette.protocol.status.ClusterDocument.ProcessEntry;
+import io.vedette.protocol.status.ClusterDocument.ShardEntry;
+import io.vedette.protocol.status.UpgradeView;
 import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.GroupView;
+import io.vedette.protocol.topology.SiteRole;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * A snapshot of a cluster's state: masters and replicas according to the sentinels, and the role
- * and offset that each shard copy reports.
+ * A snapshot of a cluster's state: the sentinels' description of it, and the results of this tool's
+ * own probes.
  *
  * @param sentinels one entry per sentinel, in inventory order
- * @param nodes the node that hosts the copy at each address
- * @param gaps pairs of running processes that cannot communicate
- * @param refusals reasons why masters reject writes; empty if all accept them
  * @param proxies one entry per proxy
- * @param members membership state, by role and name
- * @param zoneWarnings what the loss of a zone would cost; these do not affect readiness
- * @param recovery what keeps the cluster from healing itself; a data loss does not affect readiness
- * @param upgrade empty if no sentinel has a topology
- * @param moves the running and planned slot migrations
  */
 public record ClusterView(
     ClusterInventory inventory,
-    List<SentinelView> sentinels,
+    List<SentinelReport> sentinels,
     List<ShardView> shards,
-    Map<Address, String> nodes,
-    List<Problem> gaps,
-    List<Problem> refusals,
-    List<ProxyView> proxies,
-    Map<String, MemberView> members,
-    List<ZoneView> zones,
-    List<String> zoneWarnings,
-    RecoveryView recovery,
-    GroupView group,
-    Optional<UpgradeView> upgrade,
-    NoticeView notices,
-    List<ReshardClient.Move> moves,
-    KeyPlacement placement) {
+    List<FailedWrite> failedWrites,
+    List<ProxyView> proxies) {
   /**
-   * A sentinel and its highest known epoch.
+   * A test write that a master has not accepted.
    *
-   * @param refusal why the query failed; empty on success
+   * @param needsSiteRepair whether the cause is a fenced site or a missing archive
    */
-  public record SentinelView(Address address, String refusal, long epoch) {
-    public boolean reachable() {
-      return refusal.isEmpty();
+  record FailedWrite(Problem problem, boolean needsSiteRepair) {
+    /** Returns nothing for a standby, which is meant to refuse writes. */
+    static Optional<FailedWrite> of(String shard, Refusal refusal) {
+      String cause = shard + ": " + refusal.reply();
+      // The proxies hold and resend such a write. The sentinels know whether that takes too long.
+      Problem problem =
+          refusal.is(ErrorCode.MOVED) || refusal.is(ErrorCode.READONLY)
+              ? ProblemCode.PROBE_FAILED.of(
+                  shard, cause, "wait for the handover to end, or for a new lease")
+              : ProblemCode.WRITES_REFUSED.of(shard, cause);
+      boolean needsSiteRepair =
+          refusal.is(ErrorCode.READONLY_SITE) && !refusal.equals(SiteRole.SYNCING.writeRefusal());
+      return Optional.of(new FailedWrite(problem, needsSiteRepair))
+          .filter(_ -> !refusal.equals(SiteRole.STANDBY.writeRefusal()));
     }
   }
 
@@ -73,35 +77,78 @@ public record ClusterView(
     }
   }
 
-  public ClusterView {
-    sentinels = List.copyOf(sentinels);
-    shards = List.copyOf(shards);
-    nodes = Map.copyOf(nodes);
-    gaps = List.copyOf(gaps);
-    refusals = List.copyOf(refusals);
-    proxies = List.copyOf(proxies);
-    members = Map.copyOf(members);
-  }
-
   /** Queries the processes; see {@link ClusterSurvey}. */
   public static ClusterView look(ClusterInventory inventory) {
     return ClusterSurvey.of(inventory).view();
   }
 
-  /** Returns the warnings that do not concern zones. They do not affect readiness. */
-  public List<String> warnings() {
-    return Stream.concat(group.warnings().stream(), notices.warnings().stream()).toList();
+  /** Returns the description by the sentinel with the newest topology; empty if none answers. */
+  public ClusterDocument document() {
+    return SentinelReport.newestDocument(sentinels);
+  }
+
+  public GroupView group() {
+    return document().sentinels();
+  }
+
+  public KeyPlacement placement() {
+    return document().placement();
+  }
+
+  /** Returns the state of a rolling upgrade; empty if no sentinel has a topology. */
+  public Optional<UpgradeView> upgrade() {
+    return Optional.of(document()).filter(it -> it.epoch() > 0).map(ClusterDocument::upgrade);
+  }
+
+  /** Returns the node that hosts the copy at each address. */
+  public Map<Address, String> nodes() {
+    Map<Address, String> nodes = new HashMap<>();
+    document().shards().stream()
+        .flatMap(ShardEntry::copies)
+        .forEach(copy -> nodes.put(SentinelReport.addressOf(copy), copy.node()));
+    return nodes;
+  }
+
+  /** Returns the days until the certificate or CA of each running TLS process expires, by name. */
+  public SortedMap<String, Long> certificateDays() {
+    SortedMap<String, Long> days = new TreeMap<>();
+    sentinels.stream()
+        .flatMap(it -> it.document().processes().stream())
+        .filter(ProcessEntry::isAlive)
+        .forEach(
+            it -> it.certificateDays().ifPresent(left -> days.merge(it.name(), left, Math::min)));
+    return days;
   }
 
   /** Returns the zone of the named process; empty if it has none. */
   public Optional<ZoneView> zoneOf(String process) {
-    return zones.stream().filter(zone -> zone.processes().contains(process)).findFirst();
+    return document().zones().stream()
+        .filter(zone -> zone.processes().contains(process))
+        .findFirst();
   }
 
   /** Returns a process's membership state. */
   public MemberView member(Entry process) {
-    return members.getOrDefault(
-        MemberView.key(process.role().command(), process.name()), MemberView.NONE);
+    List<ClusterDocument> documents = sentinels.stream().map(SentinelReport::document).toList();
+    return MemberView.of(process.role().command(), process.name(), documents);
+  }
+
+  /** Asks all reachable sentinels, and returns their replies, the newest topology first. */
+  public List<Reply> askSentinels(String... command) {
+    List<SentinelReport> reachable =
+        sentinels.stream()
+            .filter(SentinelReport::isReachable)
+            .sorted(SentinelReport.AGE.reversed())
+            .toList();
+    return Parallel.each(reachable, it -> ask(it.address(), command));
+  }
+
+  private Reply ask(Address sentinel, String... command) {
+    try {
+      return RespClient.callOnce(sentinel, SentinelReport.TIMEOUT_MS, inventory.access(), command);
+    } catch (IOException e) {
+      return new Reply.Failure(String.valueOf(e.getMessage()));
+    }
   }
 
   /** Returns a proxy address for clients; empty if no proxy is known. */
@@ -123,6 +170,32 @@ public record ClusterView(
     return Problem.sentences(obstacles());
   }
 
+  /** Like {@link #missing}, but ignores a site that must run so that it can be repaired. */
+  public List<String> missingForStart() {
+    List<Problem> missing = new ArrayList<>(obstacles());
+    failedWrites.stream()
+        .filter(FailedWrite::needsSiteRepair)
+        .forEach(it -> missing.remove(it.problem));
+    return Problem.sentences(missing);
+  }
+
+  /** Returns the pairs of running processes that cannot communicate. */
+  public List<Problem> gaps() {
+    List<String> running =
+        inventory.processes().stream()
+            .filter(it -> it.condition() == Condition.RUNNING)
+            .map(Entry::name)
+            .toList();
+    List<Problem> gaps = new ArrayList<>();
+    for (SentinelReport sentinel : sentinels) {
+      if (sentinel.isReachable()) {
+        String name = nameAt(ProcessRole.SENTINEL, sentinel.address());
+        gaps.addAll(ConnectivityCheck.gaps(name, sentinel.document().processes(), running));
+      }
+    }
+    return gaps;
+  }
+
   /**
    * Returns the reasons why the cluster is not ready. Sentinels remember removed processes, so an
    * unreachable node counts only if it has copies, and an unreachable proxy only if no other proxy
@@ -131,7 +204,7 @@ public record ClusterView(
   public List<Problem> obstacles() {
     List<Problem> missing = new ArrayList<>();
     for (Entry node : inventory.members(ProcessRole.NODE)) {
-      boolean isSpare = node.condition() == Condition.SILENT && !nodes.containsValue(node.name());
+      boolean isSpare = node.condition() == Condition.SILENT && !nodes().containsValue(node.name());
       if (node.condition() != Condition.RUNNING && !isSpare) {
         String reason = member(node).hasLeft() ? " (it shut down cleanly)" : "";
         missing.add(
@@ -139,8 +212,8 @@ public record ClusterView(
                 node.name(), node.name() + " " + node.condition().text() + reason));
       }
     }
-    for (SentinelView sentinel : sentinels) {
-      if (!sentinel.reachable()) {
+    for (SentinelReport sentinel : sentinels) {
+      if (!sentinel.isReachable()) {
         missing.add(
             notServing(
                 ProcessRole.SENTINEL,
@@ -154,8 +227,8 @@ public record ClusterView(
       }
     }
     // This keeps a rolling restart from stopping a process that could not start again.
-    upgrade
-        .map(UpgradeView::level)
+    upgrade()
+        .map(UpgradeView::featureLevel)
         .filter(FeatureLevel::isObsolete)
         .ifPresent(level ->
             missing.add(
@@ -163,8 +236,8 @@ public record ClusterView(
                     Problem.CLUSTER,
                     "the cluster is at " + level.describeObsolete(),
                     FeatureLevel.OBSOLETE_REMEDY)));
-    missing.addAll(group.findings());
-    missing.addAll(recovery.findings());
+    missing.addAll(group().findings());
+    missing.addAll(document().recovery().findings());
     boolean isServed = proxies.stream().anyMatch(ProxyView::serves);
     if (shards.isEmpty() && inventory.shards() > 0 && isServed) {
       missing.add(
@@ -176,8 +249,8 @@ public record ClusterView(
               Problem.CLUSTER, "0 of " + inventory.shards() + " shards have a master"));
     }
     shards.forEach(shard -> missing.addAll(shard.obstacles(inventory.replicas())));
-    missing.addAll(refusals);
-    missing.addAll(gaps);
+    failedWrites.forEach(it -> missing.add(it.problem));
+    missing.addAll(gaps());
     for (ProxyView proxy : proxies) {
       if (!proxy.serves() && !(proxy.silent() && isServed)) {
         missing.add(

@@ -4,6 +4,7 @@ import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
+import io.vedette.protocol.resp.ErrorCode;
 import java.io.IOException;
 import java.util.List;
 
@@ -47,7 +48,7 @@ public record CopyInfo(
     if (role.size() == 5 && role.getFirst().is("slave")) {
       return new CopyInfo(copy, true, "slave", role.get(3).is("connected"), offset(role.get(4)), 0);
     }
-    String reason = answer.text().startsWith("BUSY ") ? BUSY : "unknown role: " + answer.text();
+    String reason = answer.is(ErrorCode.BUSY) ? BUSY : "unknown role: " + answer.text();
     return new CopyInfo(copy, true, reason, false, 0, 0);
   }
 

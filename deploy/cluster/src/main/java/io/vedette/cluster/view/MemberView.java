@@ -1,9 +1,10 @@
 package io.vedette.cluster.view;
 
-import io.vedette.client.Reply;
-import java.util.HashMap;
+import io.vedette.protocol.status.ClusterDocument;
+import io.vedette.protocol.status.ClusterDocument.ProcessEntry;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The cluster membership state of a process.
@@ -22,57 +23,32 @@ public record MemberView(String release, String state, long forMs, String zone) 
     return state.equals("left") || state.equals("leaving");
   }
 
-  /** Returns the most recent state of each process that any sentinel reports, by role and name. */
-  static Map<String, MemberView> latest(List<SentinelReport> reports) {
-    Map<String, MemberView> latest = new HashMap<>();
-    for (SentinelReport report : reports) {
-      Map<String, MemberView> views = new HashMap<>();
-      for (Reply member : report.members()) {
-        Map<String, Reply> fields = member.fields();
-        for (Reply role : fields.get("roles").items()) {
-          views.merge(key(role.text(), fields.get("name").text()), of(fields), MemberView::newer);
-        }
-      }
-      // A restarted process replaces the former member of the same name.
-      for (Reply process : report.processes()) {
-        Map<String, Reply> fields = process.fields();
-        views.put(key(fields.get("role").text(), fields.get("name").text()), of(fields));
-      }
-      views.values().removeIf(view -> view.state.equals(NONE.state));
-      views.forEach((key, view) -> latest.merge(key, view, MemberView::newer));
-    }
+  /** Returns the most recent state of a process that any sentinel reports. */
+  static MemberView of(String role, String name, List<ClusterDocument> documents) {
+    MemberView latest =
+        documents.stream()
+            .flatMap(it -> states(role, name, it))
+            .filter(it -> !it.state.equals(NONE.state))
+            .min(Comparator.comparingLong(MemberView::forMs))
+            .orElse(NONE);
     // Heartbeats carry the release, and arrive long before a restarted process joins the
     // membership.
-    for (SentinelReport report : reports) {
-      for (Reply process : report.processes()) {
-        Map<String, Reply> fields = process.fields();
-        if (fields.get("alive").equals(new Reply.Number(1))) {
-          latest.merge(
-              key(fields.get("role").text(), fields.get("name").text()),
-              of(fields),
-              (known, heard) ->
-                  new MemberView(heard.release, known.state, known.forMs, known.zone));
-        }
-      }
-    }
-    return latest;
+    return documents.stream()
+        .flatMap(it -> it.processes(role, name))
+        .filter(ProcessEntry::isAlive)
+        .reduce((_, last) -> last)
+        .map(it -> new MemberView(it.release(), latest.state, latest.forMs, it.zone()))
+        .orElse(latest);
   }
 
-  private static MemberView of(Map<String, Reply> fields) {
-    return fields.get("membership-ms") instanceof Reply.Number(long forMs)
-        ? new MemberView(
-            fields.get("release").text(),
-            fields.get("membership").text(),
-            forMs,
-            fields.getOrDefault("zone", new Reply.Nil()).text())
-        : NONE;
-  }
-
-  private MemberView newer(MemberView other) {
-    return forMs <= other.forMs ? this : other;
-  }
-
-  static String key(String role, String name) {
-    return role + " " + name;
+  /** A restarted process replaces the former member of the same name. */
+  private static Stream<MemberView> states(String role, String name, ClusterDocument document) {
+    return document.processes(role, name).findAny().isPresent()
+        ? document
+            .processes(role, name)
+            .map(it -> new MemberView(it.release(), it.membership(), it.membershipMs(), it.zone()))
+        : document.members().stream()
+            .filter(it -> it.name().equals(name) && it.roles().contains(role))
+            .map(it -> new MemberView(it.release(), it.membership(), it.membershipMs(), it.zone()));
   }
 }

@@ -63,7 +63,7 @@ public record NodeHandover(ClusterInventory inventory, Timeout timeout, Consumer
     for (long startMs = MonotonicClock.nowMs(); ; PollSleep.ms(POLL_MS)) {
       ClusterView view = ClusterView.look(inventory);
       if (!view.shards().isEmpty()
-          || view.sentinels().stream().allMatch(ClusterView.SentinelView::reachable)) {
+          || view.sentinels().stream().allMatch(SentinelReport::isReachable)) {
         return view;
       }
       if (timeout.hasExpiredSince(startMs)) {

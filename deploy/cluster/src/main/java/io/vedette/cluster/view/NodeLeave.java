@@ -7,16 +7,17 @@ import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
+import io.vedette.protocol.status.ClusterDocument;
+import io.vedette.protocol.status.ClusterDocument.CopyEntry;
+import io.vedette.protocol.status.ClusterDocument.ProcessEntry;
+import io.vedette.protocol.status.ClusterDocument.ShardEntry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Removes a node from its database: its shard copies move to other nodes, then its process exits.
@@ -50,15 +51,14 @@ public final class NodeLeave {
 
   /** Requests the removal. Throws if it is rejected. */
   public void begin(String node) {
-    Map<String, Reply> before = sentinels.topology();
+    ClusterDocument before = sentinels.topology();
     // A sentinel that has restarted does not know a lost node without copies.
     for (int i = 1; i < sentinels.count() && !isKnown(node, before); i++) {
       sentinels.rotate();
       before = sentinels.topology();
     }
     isLost = !isAlive(node, before);
-    controlPort =
-        liveEntry(node, before).map(it -> it.get("control")).map(it -> Address.parse(it.text()));
+    controlPort = liveEntry(node, before).map(it -> Address.parse(it.control()));
     Reply reply = sentinels.request("SENTINEL", "LEAVE", node);
     // The request may have taken effect at a sentinel whose reply was lost.
     if (reply instanceof Reply.Failure failure
@@ -86,7 +86,7 @@ public final class NodeLeave {
     long polledMs = startMs - SYNC_POLL_MS;
     List<String> lastReported = List.of();
     while (true) {
-      Map<String, Reply> topology = sentinels.topology();
+      ClusterDocument topology = sentinels.topology();
       List<String> left = shardsOn(node, topology);
       boolean isThere = isLost ? isKnown(node, topology) : isAlive(node, topology);
       boolean isRemoved = left.isEmpty() && !isThere;
@@ -131,15 +131,12 @@ public final class NodeLeave {
   }
 
   /** Returns whether the replicas on the running nodes have advanced since the last call. */
-  private boolean pollReplicas(Map<String, Reply> topology) {
+  private boolean pollReplicas(ClusterDocument topology) {
     boolean hasAdvanced = false;
-    for (Reply shard : topology.getOrDefault("shards", new Reply.Nil()).items()) {
-      for (Reply replica : shard.fields().get("replicas").items()) {
-        Map<String, Reply> copy = replica.fields();
-        if (isAlive(copy.get("node").text(), topology)) {
-          Address address =
-              new Address(copy.get("ip").text(), Integer.parseInt(copy.get("port").text()));
-          hasAdvanced |= copies.update(address, new Reply.Number(1).equals(copy.get("voter")));
+    for (ShardEntry shard : topology.shards()) {
+      for (CopyEntry copy : shard.replicas()) {
+        if (isAlive(copy.node(), topology)) {
+          hasAdvanced |= copies.update(SentinelReport.addressOf(copy), copy.isVoter());
         }
       }
     }
@@ -164,44 +161,29 @@ public final class NodeLeave {
     }
   }
 
-  private static List<String> shardsOn(String node, Map<String, Reply> topology) {
-    List<String> shards = new ArrayList<>();
-    for (Reply lastReported : topology.getOrDefault("shards", new Reply.Nil()).items()) {
-      Map<String, Reply> shard = lastReported.fields();
-      boolean isLocal =
-          Stream.concat(Stream.of(shard.get("master")), shard.get("replicas").items().stream())
-              .anyMatch(copy -> copy.fields().get("node").text().equals(node));
-      if (isLocal) {
-        shards.add(shard.get("name").text());
-      }
-    }
-    return shards;
+  private static List<String> shardsOn(String node, ClusterDocument topology) {
+    return topology.shards().stream()
+        .filter(shard -> shard.copies().anyMatch(copy -> copy.node().equals(node)))
+        .map(ShardEntry::name)
+        .toList();
   }
 
-  private static boolean isKnown(String node, Map<String, Reply> topology) {
-    return entries(node, topology).findAny().isPresent() || !shardsOn(node, topology).isEmpty();
+  private static boolean isKnown(String node, ClusterDocument topology) {
+    return topology.processes("node", node).findAny().isPresent()
+        || !shardsOn(node, topology).isEmpty();
   }
 
-  private static boolean isAlive(String node, Map<String, Reply> topology) {
+  private static boolean isAlive(String node, ClusterDocument topology) {
     return liveEntry(node, topology).isPresent();
   }
 
-  private static Optional<Map<String, Reply>> liveEntry(String node, Map<String, Reply> topology) {
-    return entries(node, topology)
-        .filter(it -> it.get("alive").equals(new Reply.Number(1)))
-        .findAny();
+  private static Optional<ProcessEntry> liveEntry(String node, ClusterDocument topology) {
+    return topology.processes("node", node).filter(ProcessEntry::isAlive).findAny();
   }
 
-  private static Stream<Map<String, Reply>> entries(String node, Map<String, Reply> topology) {
-    return topology.getOrDefault("processes", new Reply.Nil()).items().stream()
-        .map(Reply::fields)
-        .filter(process -> process.get("role").is("node") && process.get("name").is(node));
-  }
-
-  private static boolean isExiting(String node, Map<String, Reply> topology) {
-    return topology.getOrDefault("members", new Reply.Nil()).items().stream()
-        .map(Reply::fields)
-        .filter(member -> member.get("name").is(node) && member.get("membership").is("left"))
-        .anyMatch(member -> Long.parseLong(member.get("membership-ms").text()) < EXIT_GRACE_MS);
+  private static boolean isExiting(String node, ClusterDocument topology) {
+    return topology.members().stream()
+        .filter(member -> member.name().equals(node) && member.membership().equals("left"))
+        .anyMatch(member -> member.membershipMs() < EXIT_GRACE_MS);
   }
 }

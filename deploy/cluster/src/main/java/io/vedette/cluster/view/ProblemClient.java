@@ -4,19 +4,22 @@ import io.vedette.client.Address;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
-import io.vedette.cluster.Parallel;
 import io.vedette.cluster.ProcessRole;
-import io.vedette.cluster.view.ClusterView.SentinelView;
+import io.vedette.cluster.view.ClusterInventory.Entry;
 import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCauses;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
+import io.vedette.protocol.status.ClusterDocument.CopyEntry;
+import io.vedette.protocol.status.ClusterDocument.ShardEntry;
 import io.vedette.protocol.topology.SiteStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,18 +35,51 @@ public final class ProblemClient {
     return Stream.concat(view.obstacles().stream(), site.health().problems().stream()).toList();
   }
 
-  /** Returns all problems, causes first. They include the {@link #obstacles}. */
+  /** Returns all problems, causes first. Each of the {@link #obstacles} is listed or explained. */
   public static List<Problem> problems(ClusterView view, SiteStatus site) {
     List<Problem> diagnosed = diagnosis(view);
     List<Problem> observed =
-        obstacles(view, site).stream().map(it -> classify(it, diagnosed)).toList();
+        obstacles(view, site).stream()
+            .filter(it -> diagnosed.stream().noneMatch(other -> knowsMore(other, it)))
+            .toList();
     List<Problem> all = new ArrayList<>(observed);
-    diagnosed.stream()
-        .filter(
-            it -> it.code() == ProblemCode.DISK_FAILED || observed.stream().noneMatch(it::isSameAs))
-        .forEach(all::add);
+    diagnosed.stream().filter(it -> observed.stream().noneMatch(it::isSameAs)).forEach(all::add);
     all.addAll(proxiesWithAnotherPassword(view));
-    return Problem.ordered(all);
+    return causes(view).link(all);
+  }
+
+  /** The diagnosis has a node's own report of its disk, with the error. */
+  private static boolean knowsMore(Problem diagnosed, Problem observed) {
+    return diagnosed.explains(observed)
+        || diagnosed.code() == ProblemCode.DISK_FAILED && diagnosed.isSameAs(observed);
+  }
+
+  /** Prefers a sentinel that has a quorum, because one that is cut off sees everything as down. */
+  private static List<Problem> diagnosis(ClusterView view) {
+    return view.askSentinels("SENTINEL", "PROBLEMS").stream()
+        .filter(Reply.Many.class::isInstance)
+        .map(list ->
+            list.items().stream().map(it -> DocumentReader.read(it, Problem.class)).toList())
+        .min(
+            Comparator.comparing(
+                all -> all.stream().anyMatch(it -> it.code() == ProblemCode.NO_QUORUM)))
+        .orElse(List.of());
+  }
+
+  private static ProblemCauses causes(ClusterView view) {
+    Stream<String> voters =
+        view.group().voters().stream().flatMap(it -> Stream.of(it.name(), it.toString()));
+    return new ProblemCauses(
+        view.document().shards().stream()
+            .collect(
+                Collectors.toMap(
+                    ShardEntry::name, it -> it.copies().map(CopyEntry::node).toList())),
+        Stream.concat(voters, names(view, ProcessRole.SENTINEL)).toList(),
+        names(view, ProcessRole.PROXY).toList());
+  }
+
+  private static Stream<String> names(ClusterView view, ProcessRole role) {
+    return view.inventory().members(role).stream().map(Entry::name);
   }
 
   /**
@@ -84,47 +120,6 @@ public final class ProblemClient {
       return "";
     } catch (IOException e) {
       return String.valueOf(e.getMessage());
-    }
-  }
-
-  /** Prefers the sentinel's diagnosis where it knows more. */
-  private static Problem classify(Problem observed, List<Problem> diagnosed) {
-    return diagnosed.stream()
-        .filter(it ->
-            it.sentence().equals(observed.sentence())
-                || it.explains(observed)
-                || it.code() == ProblemCode.DISK_FAILED && it.isSameAs(observed))
-        .findAny()
-        .orElse(observed);
-  }
-
-  /** Prefers a sentinel that has a quorum, because one that is cut off sees everything as down. */
-  private static List<Problem> diagnosis(ClusterView view) {
-    List<SentinelView> newestFirst =
-        view.sentinels().stream()
-            .filter(SentinelView::reachable)
-            .sorted(Comparator.comparingLong(SentinelView::epoch).reversed())
-            .toList();
-    List<List<Problem>> answers =
-        Parallel.each(newestFirst, it -> ask(it.address(), view.inventory().access())).stream()
-            .flatMap(Optional::stream)
-            .toList();
-    return answers.stream()
-        .filter(answer -> answer.stream().noneMatch(it -> it.code() == ProblemCode.NO_QUORUM))
-        .findFirst()
-        .or(() -> answers.stream().findFirst())
-        .orElse(List.of());
-  }
-
-  private static Optional<List<Problem>> ask(Address sentinel, ClientAccess access) {
-    try {
-      Reply reply = RespClient.callOnce(sentinel, TIMEOUT_MS, access, "SENTINEL", "PROBLEMS");
-      return reply instanceof Reply.Many list
-          ? Optional.of(HealthReplies.problems(list))
-          : Optional.empty();
-    } catch (IOException _) {
-      // Another sentinel may answer.
-      return Optional.empty();
     }
   }
 }

@@ -3,6 +3,7 @@ package io.vedette.cluster.view;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
+import io.vedette.cluster.Timeout;
 import io.vedette.cluster.view.ClusterInventory.Entry;
 import java.io.IOException;
 import java.util.List;
@@ -22,14 +23,20 @@ public record ProxyLeave(ClusterInventory inventory, String name) {
     if (named().stream().anyMatch(Entry::isAlive)) {
       throw new ClusterException(name + " is running: stop it, and it leaves by itself");
     }
-    for (SentinelReport sentinel : new SentinelRequests(inventory).reports()) {
-      if (sentinel.processes().stream().anyMatch(it -> it.fields().get("name").is(name))) {
+    for (SentinelReport sentinel :
+        new SentinelRequests(inventory, Timeout.whileProgressing(), _ -> {}).reports()) {
+      if (sentinel.document().processes().stream().anyMatch(it -> it.name().equals(name))) {
         try (RespClient client =
-            RespClient.connect(sentinel.from(), SentinelReport.TIMEOUT_MS, inventory.access())) {
+            RespClient.connect(sentinel.address(), SentinelReport.TIMEOUT_MS, inventory.access())) {
           client.require("SENTINEL", "LEAVE", name);
         } catch (IOException e) {
           throw new ClusterException(
-              "the sentinel at " + sentinel.from() + " still lists " + name + ": " + e.getMessage(),
+              "the sentinel at "
+                  + sentinel.address()
+                  + " still lists "
+                  + name
+                  + ": "
+                  + e.getMessage(),
               e);
         }
       }

@@ -38,7 +38,7 @@ public record RecoveryClient(
    * @param hasQuorum whether enough sentinels run to change the topology
    */
   public record Survey(
-      List<ClusterView.SentinelView> sentinels,
+      List<SentinelReport> sentinels,
       Address source,
       boolean hasQuorum,
       boolean hasTopology,
@@ -57,30 +57,28 @@ public record RecoveryClient(
                         + " an empty one, and gets the topology from the others or the nodes."));
     SentinelReport source = awaitingTopology(reports, newest).orElse(newest);
     return new Survey(
-        reports.stream()
-            .map(it -> new ClusterView.SentinelView(it.from(), it.refusal(), it.epoch()))
-            .toList(),
-        source.from(),
-        source.shards().isEmpty() || hasQuorum(source),
-        !source.shards().isEmpty(),
-        source.recovery());
+        reports,
+        source.address(),
+        source.document().shards().isEmpty() || hasQuorum(source),
+        !source.document().shards().isEmpty(),
+        source.document().recovery());
   }
 
   /** Returns a sentinel that started empty, if the majority needs its vote. */
   private static Optional<SentinelReport> awaitingTopology(
       List<SentinelReport> reports, SentinelReport newest) {
     List<SentinelReport> running = reports.stream().filter(SentinelReport::isReachable).toList();
-    long withTopology = running.stream().filter(it -> !it.shards().isEmpty()).count();
-    int majority = newest.group().voters().size() / 2 + 1;
+    long withTopology = running.stream().filter(it -> !it.document().shards().isEmpty()).count();
+    int majority = newest.document().sentinels().voters().size() / 2 + 1;
     return running.stream()
         .filter(it -> withTopology < majority && running.size() >= majority)
-        .filter(it -> !it.recovery().offeredTopology().isEmpty())
+        .filter(it -> !it.document().recovery().offeredTopology().isEmpty())
         .findFirst();
   }
 
   private boolean hasQuorum(SentinelReport report) {
-    String shard = report.shards().getFirst().fields().get("name").text();
-    return !(call(report.from(), "SENTINEL", "CKQUORUM", shard) instanceof Reply.Failure);
+    String shard = report.document().shards().getFirst().name();
+    return !(call(report.address(), "SENTINEL", "CKQUORUM", shard) instanceof Reply.Failure);
   }
 
   /**

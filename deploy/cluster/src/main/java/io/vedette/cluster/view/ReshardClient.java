@@ -2,7 +2,6 @@ package io.vedette.cluster.view;
 
 import static io.vedette.runtime.MonotonicClock.nowMs;
 
-import io.vedette.client.Address;
 import io.vedette.client.Await;
 import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
@@ -14,12 +13,15 @@ import io.vedette.cluster.Timeout;
 import io.vedette.protocol.resp.ErrorCode;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.slot.KeyPlacement;
+import io.vedette.protocol.status.ClusterDocument;
+import io.vedette.protocol.status.ClusterDocument.CopyEntry;
+import io.vedette.protocol.status.ClusterDocument.ShardEntry;
+import io.vedette.protocol.status.MoveView;
+import io.vedette.protocol.topology.SlotMove.Phase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -35,32 +37,6 @@ public final class ReshardClient {
 
   /** How long a sentinel may report the old number of shards after the last migration. */
   private static final Timeout SETTLING = Timeout.ofSeconds(5);
-
-  /**
-   * A slot migration.
-   *
-   * @param phase {@code planned}, {@code copying}, {@code cleaning} or {@code dropping}
-   * @param problemReason why it is stalled; empty if it is not
-   */
-  public record Move(
-      String slots,
-      String from,
-      String to,
-      String phase,
-      long keys,
-      long expectedKeys,
-      String problemReason) {
-    /** Describes the migration for the operator. */
-    public String text() {
-      String what = "slots " + slots + " " + from + " -> " + to + ": " + phase;
-      if (phase.equals("copying") && expectedKeys > 0) {
-        what += String.format(Locale.ROOT, ", %,d of %,d keys", keys, expectedKeys);
-      } else if (keys > 0) {
-        what += String.format(Locale.ROOT, ", %,d keys", keys);
-      }
-      return problemReason.isEmpty() ? what : what + " (" + problemReason + ")";
-    }
-  }
 
   private final SentinelCaller sentinels;
   private final ClientAccess access;
@@ -82,30 +58,8 @@ public final class ReshardClient {
     this.progress = progress;
   }
 
-  public ShardLayout layout() {
-    return ShardLayout.of(sentinels.topology());
-  }
-
-  /** Returns the running and planned migrations in order. */
-  public List<Move> currentMoves() {
-    return moves(sentinels.topology());
-  }
-
-  static List<Move> moves(Map<String, Reply> topology) {
-    List<Move> moves = new ArrayList<>();
-    for (Reply told : topology.getOrDefault("moves", new Reply.Nil()).items()) {
-      Map<String, Reply> move = told.fields();
-      moves.add(
-          new Move(
-              move.get("slots").text(),
-              move.get("from").text(),
-              move.get("to").text(),
-              move.get("phase").text(),
-              Long.parseLong(move.get("keys").text()),
-              Long.parseLong(move.get("expected-keys").text()),
-              move.get("trouble").text()));
-    }
-    return moves;
+  public ClusterDocument topology() {
+    return sentinels.topology();
   }
 
   /** Starts resharding to the given number of shards. Throws if it is rejected. */
@@ -118,11 +72,11 @@ public final class ReshardClient {
    * or before growing. A second call continues the work of an interrupted one.
    */
   public void begin(int shards, KeyPlacement placement) {
-    ShardLayout layout = layout();
-    if (shards == 1 && layout.shards() > 1 && !layout.placement().equals(placement)) {
+    ClusterDocument layout = topology();
+    if (shards == 1 && layout.shards().size() > 1 && !layout.placement().equals(placement)) {
       // The sentinels would refuse the rules only after all data has moved.
       ClusterException.require(
-          !placement.hasRules() || !servesClusterClients(layout.masters().getFirst()),
+          !placement.hasRules() || !servesClusterClients(layout.shards().getFirst().master()),
           "placement rules cannot be combined with 'cluster-clients yes': turn it off, or use hash tags");
       // Setting the current rules changes nothing, but checks the permission.
       submit(placementRequest(layout.placement()));
@@ -138,9 +92,9 @@ public final class ReshardClient {
    * meanwhile.
    */
   private void resume(int shards) {
-    if (!currentMoves().isEmpty()) {
+    if (!topology().moves().isEmpty()) {
       await(shards);
-    } else if (layout().shards() != shards) {
+    } else if (topology().shards().size() != shards) {
       begin(shards);
     }
   }
@@ -152,8 +106,9 @@ public final class ReshardClient {
   }
 
   /** Returns false if the node does not answer, which leaves the check to the sentinels. */
-  private boolean servesClusterClients(Address node) {
-    try (RespClient client = RespClient.connect(node, QUERY_TIMEOUT_MS, access)) {
+  private boolean servesClusterClients(CopyEntry copy) {
+    try (RespClient client =
+        RespClient.connect(SentinelReport.addressOf(copy), QUERY_TIMEOUT_MS, access)) {
       return client
           .call("CONFIG", "GET", "cluster-clients")
           .items()
@@ -165,14 +120,14 @@ public final class ReshardClient {
 
   /** Replaces the placement rules, and waits until they are committed. Throws if it is rejected. */
   public void setPlacement(KeyPlacement placement) {
-    ShardLayout layout = layout();
-    if (layout.placement().equals(placement)) {
+    if (topology().placement().equals(placement)) {
       return;
     }
     long startMs = nowMs();
     while (true) {
       submit(placementRequest(placement));
-      if (Await.until(Duration.ofMillis(REPEAT_MS), () -> layout().placement().equals(placement))) {
+      if (Await.until(
+          Duration.ofMillis(REPEAT_MS), () -> topology().placement().equals(placement))) {
         progress.accept("placement rules: " + (placement.hasRules() ? placement : "none"));
         return;
       }
@@ -216,7 +171,7 @@ public final class ReshardClient {
    * @return why no slots move; empty if it has started
    */
   public Optional<Refusal> balance() {
-    List<Reply> before = slots(sentinels.topology());
+    List<String> before = slots(topology());
     long startMs = nowMs();
     String lastRefusal = "";
     for (boolean isRepeat = false; ; isRepeat = true) {
@@ -242,21 +197,20 @@ public final class ReshardClient {
     }
   }
 
-  private boolean hasBegun(List<Reply> slotsBefore) {
-    Map<String, Reply> topology = sentinels.topology();
+  private boolean hasBegun(List<String> slotsBefore) {
+    ClusterDocument topology = topology();
     requireNoMisplacedKeys(topology);
-    return !moves(topology).isEmpty() || !slots(topology).equals(slotsBefore);
+    return !topology.moves().isEmpty() || !slots(topology).equals(slotsBefore);
   }
 
-  private static void requireNoMisplacedKeys(Map<String, Reply> topology) {
-    String finding = ShardLayout.misplacedKeys(topology);
-    if (!finding.isEmpty() && moves(topology).isEmpty()) {
-      throw new MisplacedKeysException(finding);
+  private static void requireNoMisplacedKeys(ClusterDocument topology) {
+    if (topology.hasMisplacedKeys() && topology.moves().isEmpty()) {
+      throw new MisplacedKeysException(topology.misplacedKeys().orElseThrow());
     }
   }
 
-  private static List<Reply> slots(Map<String, Reply> topology) {
-    return topology.get("shards").items().stream().map(it -> it.fields().get("slots")).toList();
+  private static List<String> slots(ClusterDocument topology) {
+    return topology.shards().stream().map(ShardEntry::slots).toList();
   }
 
   public void cancel() {
@@ -289,16 +243,16 @@ public final class ReshardClient {
     await(0, _ -> {});
   }
 
-  private void await(int shards, Consumer<Map<String, Reply>> check) {
+  private void await(int shards, Consumer<ClusterDocument> check) {
     long idleSinceMs = nowMs();
     long lastReportMs = idleSinceMs - REPORT_INTERVAL_MS;
     boolean hasBegun = false;
     String told = "";
     while (true) {
       boolean hasExpired = (hasBegun ? SETTLING : timeout).hasExpiredSince(idleSinceMs);
-      Map<String, Reply> topology = sentinels.topology();
-      List<Move> moves = moves(topology);
-      int count = topology.get("shards").items().size();
+      ClusterDocument topology = topology();
+      List<MoveView> moves = topology.moves();
+      int count = topology.shards().size();
       long nowMs = nowMs();
       check.accept(topology);
       if (!moves.isEmpty()) {
@@ -322,9 +276,9 @@ public final class ReshardClient {
     }
   }
 
-  private static String text(List<Move> moves) {
+  private static String text(List<MoveView> moves) {
     List<String> lines = new ArrayList<>();
-    moves.stream().filter(m -> !m.phase().equals("planned")).forEach(m -> lines.add(m.text()));
+    moves.stream().filter(m -> m.phase() != Phase.PLANNED).forEach(m -> lines.add(m.text()));
     if (lines.isEmpty() && !moves.isEmpty()) {
       // The first planned migration shows what prevents its start.
       lines.add(moves.getFirst().text());

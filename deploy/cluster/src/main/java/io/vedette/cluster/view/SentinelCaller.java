@@ -8,13 +8,13 @@ import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Timeout;
+import io.vedette.protocol.status.ClusterDocument;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -59,8 +59,8 @@ public final class SentinelCaller {
     Collections.rotate(sentinels, -1);
   }
 
-  /** Returns the fields of {@code SENTINEL TOPOLOGY}. An error reply is not an empty topology. */
-  Map<String, Reply> topology() {
+  /** Returns the reply to {@code SENTINEL TOPOLOGY}. An error reply is not an empty topology. */
+  ClusterDocument topology() {
     Reply reply = call("SENTINEL", "TOPOLOGY");
     for (int i = 1; i < count() && reply instanceof Reply.Failure; i++) {
       rotate();
@@ -70,7 +70,7 @@ public final class SentinelCaller {
       throw new ClusterException(
           "cannot query the sentinel at " + sentinels.getFirst() + ": " + message);
     }
-    return reply.fields();
+    return DocumentReader.read(reply, ClusterDocument.class);
   }
 
   /** Waits until a sentinel responds. */

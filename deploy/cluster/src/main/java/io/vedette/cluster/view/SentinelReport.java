@@ -10,48 +10,49 @@ import io.vedette.cluster.NoSentinelReachableException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
-import io.vedette.protocol.health.RecoveryView;
-import io.vedette.protocol.health.ZoneView;
-import io.vedette.protocol.slot.KeyPlacement;
-import io.vedette.protocol.topology.GroupView;
+import io.vedette.protocol.status.ClusterDocument;
+import io.vedette.protocol.status.ClusterDocument.CopyEntry;
+import io.vedette.protocol.status.ClusterDocument.ProcessEntry;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
  * One sentinel's description of its cluster.
  *
- * @param hasResponded whether the sentinel responded, even with an error
  * @param refusal why there is no description; empty on success
- * @param shards the shards as {@code SENTINEL TOPOLOGY} lists them; likewise {@code processes} and
- *     {@code members}
+ * @param document {@link #EMPTY} unless the sentinel has answered
  * @param settings the sentinel's directives
  */
-record SentinelReport(
-    Address from,
-    boolean hasResponded,
+public record SentinelReport(
+    Address address,
+    Outcome outcome,
     String refusal,
-    long epoch,
-    long revision,
-    List<Reply> shards,
-    List<Reply> processes,
-    List<Reply> members,
-    List<ZoneView> zones,
-    List<String> zoneWarnings,
-    RecoveryView recovery,
-    GroupView group,
-    Optional<UpgradeView> upgrade,
-    List<ReshardClient.Move> moves,
-    KeyPlacement placement,
+    ClusterDocument document,
     Map<String, Reply> settings) {
+  /** How a query has ended. */
+  public enum Outcome {
+    ANSWERED,
+    /** The sentinel has sent an error, or is of the wrong kind. */
+    REFUSED,
+    SILENT;
+
+    /** Describes a failure. */
+    public String text() {
+      return "not responding";
+    }
+  }
+
+  static final ClusterDocument EMPTY = DocumentReader.read(new Reply.Nil(), ClusterDocument.class);
+
   /** Orders reports from the oldest topology to the newest. */
   static final Comparator<SentinelReport> AGE =
-      Comparator.comparingLong(SentinelReport::epoch).thenComparingLong(SentinelReport::revision);
+      Comparator.comparingLong(SentinelReport::epoch)
+          .thenComparingLong(it -> it.document.revision());
 
   static final int TIMEOUT_MS = 2000;
 
@@ -60,68 +61,28 @@ record SentinelReport(
     try (RespClient client = RespClient.connect(sentinel, TIMEOUT_MS, access)) {
       Reply answer = client.call("SENTINEL", "TOPOLOGY");
       if (answer instanceof Reply.Failure(String message)) {
-        return silent(
-            sentinel,
-            true,
-            message.contains("nknown subcommand")
-                ? "this is a Redis sentinel, not a Vedette sentinel: " + message
-                : message);
+        return refused(sentinel, message);
       }
-      Map<String, Reply> replyFields = answer.fields();
-      Optional<UpgradeView> upgrade = UpgradeView.of(replyFields.get("upgrade"));
-      if (upgrade.filter(it -> !it.supportedLevel().isObsolete()).isEmpty()) {
-        return silent(sentinel, true, "its release is too old; use the 'vedette' of that release");
+      ClusterDocument document = DocumentReader.read(answer, ClusterDocument.class);
+      if (document.upgrade().supportedLevel().isObsolete()) {
+        return refused(sentinel, "its release is too old; use the 'vedette' of that release");
       }
-      return new SentinelReport(
-          sentinel,
-          true,
-          "",
-          replyFields.get("epoch") instanceof Reply.Number(long value) ? value : 0,
-          replyFields.get("revision") instanceof Reply.Number(long value) ? value : 0,
-          replyFields.getOrDefault("shards", new Reply.Nil()).items(),
-          replyFields.getOrDefault("processes", new Reply.Nil()).items(),
-          replyFields.getOrDefault("members", new Reply.Nil()).items(),
-          replyFields.getOrDefault("zones", new Reply.Nil()).items().stream()
-              .map(HealthReplies::zone)
-              .toList(),
-          replyFields.getOrDefault("zone-warnings", new Reply.Nil()).items().stream()
-              .map(Reply::text)
-              .toList(),
-          HealthReplies.recovery(replyFields.get("recovery")),
-          HealthReplies.group(replyFields),
-          upgrade,
-          ReshardClient.moves(replyFields),
-          placement(replyFields),
-          client.call("SENTINEL", "CONFIG", "GET", "shards", "replicas").fields());
+      Reply settings = client.call("SENTINEL", "CONFIG", "GET", "shards", "replicas");
+      return new SentinelReport(sentinel, Outcome.ANSWERED, "", document, settings.fields());
     } catch (IOException e) {
-      return silent(sentinel, !ConnectionFailure.isUnresponsive(e), String.valueOf(e.getMessage()));
+      String message = String.valueOf(e.getMessage());
+      return ConnectionFailure.isUnresponsive(e)
+          ? new SentinelReport(sentinel, Outcome.SILENT, message, EMPTY, Map.of())
+          : refused(sentinel, message);
     }
   }
 
-  /** Returns the placement in a {@code SENTINEL TOPOLOGY} reply. */
-  static KeyPlacement placement(Map<String, Reply> topology) {
-    return KeyPlacement.of(
-        topology.get("placement-rules").items().stream().map(Reply::text).toList());
-  }
-
-  private static SentinelReport silent(Address sentinel, boolean hasResponded, String refusal) {
-    return new SentinelReport(
-        sentinel,
-        hasResponded,
-        refusal,
-        0,
-        0,
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        RecoveryView.NONE,
-        GroupView.NONE,
-        Optional.empty(),
-        List.of(),
-        KeyPlacement.DEFAULT,
-        Map.of());
+  private static SentinelReport refused(Address sentinel, String error) {
+    String hint =
+        error.contains("nknown subcommand")
+            ? "this is a Redis sentinel, not a Vedette sentinel: "
+            : "";
+    return new SentinelReport(sentinel, Outcome.REFUSED, hint + error, EMPTY, Map.of());
   }
 
   /** Returns the report of the sentinel with the newest topology; empty if none has answered. */
@@ -129,58 +90,64 @@ record SentinelReport(
     return reports.stream().filter(SentinelReport::isReachable).max(AGE);
   }
 
-  boolean isReachable() {
-    return refusal.isEmpty();
+  static ClusterDocument newestDocument(List<SentinelReport> reports) {
+    return newest(reports).map(SentinelReport::document).orElse(EMPTY);
+  }
+
+  public boolean isReachable() {
+    return outcome == Outcome.ANSWERED;
+  }
+
+  /** Returns the epoch of its topology; 0 if it has none. */
+  public long epoch() {
+    return document.epoch();
   }
 
   /** See {@link ClusterInventory#of}. */
-  static ClusterInventory inventory(List<SentinelReport> words, ClientAccess access) {
-    SentinelReport newest = newest(words).orElseThrow(() -> refused(words));
-    Map<String, Entry> processes = new LinkedHashMap<>();
-    for (SentinelReport word : words) {
-      for (Reply process : word.processes) {
-        Entry entry = entry(process.fields());
-        // A node and its embedded proxy share a name, so the key includes the role.
-        processes.merge(
-            entry.role() + entry.name(), entry, (one, other) -> one.isAlive() ? one : other);
-      }
-    }
-    List<Entry> ordered = new ArrayList<>(processes.values());
-    ordered.sort(Comparator.comparing(Entry::role).thenComparing(Entry::name));
+  static ClusterInventory inventory(List<SentinelReport> reports, ClientAccess access) {
+    SentinelReport newest = newest(reports).orElseThrow(() -> failure(reports));
+    Map<Entry, Entry> processes =
+        new TreeMap<>(Comparator.comparing(Entry::role).thenComparing(Entry::name));
+    reports.stream()
+        .flatMap(it -> it.document.processes().stream())
+        .map(SentinelReport::entry)
+        .forEach(it -> processes.merge(it, it, (one, other) -> one.isAlive() ? one : other));
     return new ClusterInventory(
-        newest.number("shards"), newest.number("replicas"), ordered, access);
+        newest.number("shards"),
+        newest.number("replicas"),
+        List.copyOf(processes.values()),
+        access);
   }
 
-  private static ClusterException refused(List<SentinelReport> words) {
+  private static ClusterException failure(List<SentinelReport> reports) {
     String refusals =
-        words.stream()
-            .map(word -> "cannot query the sentinel at " + word.from + ": " + word.refusal)
+        reports.stream()
+            .map(it -> "cannot query the sentinel at " + it.address + ": " + it.refusal)
             .collect(Collectors.joining("\n"));
-    return words.stream().anyMatch(SentinelReport::hasResponded)
-        ? new ClusterException(refusals)
-        : new NoSentinelReachableException(refusals);
+    return reports.stream().allMatch(it -> it.outcome == Outcome.SILENT)
+        ? new NoSentinelReachableException(refusals)
+        : new ClusterException(refusals);
   }
 
   int number(String directive) {
-    Reply value = settings.get(directive);
-    if (value == null) {
-      throw new ClusterException(
-          "the sentinel at " + from + " did not report its '" + directive + "' setting");
+    if (!settings.containsKey(directive)) {
+      throw ClusterException.format(
+          "the sentinel at %s did not report its '%s' setting", address, directive);
     }
-    return Integer.parseInt(value.text());
+    return Integer.parseInt(settings.get(directive).text());
   }
 
-  private static Entry entry(Map<String, Reply> process) {
+  private static Entry entry(ProcessEntry process) {
     return new Entry(
-        ProcessRole.of(process.get("role").text()),
-        process.get("name").text(),
-        address(process),
+        ProcessRole.of(process.role()),
+        process.name(),
+        new Address(process.ip(), process.port()),
         Optional.empty(),
-        Long.parseLong(process.get("pid").text()),
-        process.get("alive").equals(new Reply.Number(1)) ? Condition.RUNNING : Condition.SILENT);
+        process.pid(),
+        process.isAlive() ? Condition.RUNNING : Condition.SILENT);
   }
 
-  static Address address(Map<String, Reply> fields) {
-    return new Address(fields.get("ip").text(), Integer.parseInt(fields.get("port").text()));
+  public static Address addressOf(CopyEntry copy) {
+    return new Address(copy.ip(), copy.port());
   }
 }

@@ -3,7 +3,6 @@ package io.vedette.cluster.view;
 import static io.vedette.runtime.MonotonicClock.nowMs;
 
 import io.vedette.client.Address;
-import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
@@ -26,7 +25,6 @@ import java.util.function.Predicate;
  */
 final class SentinelRequests {
   private static final int POLL_MS = 100;
-  private static final int TIMEOUT_MS = 2_000;
 
   /** How long a sentinel keeps trying to commit a request. */
   private static final int REQUEST_MS = 10_000;
@@ -34,27 +32,40 @@ final class SentinelRequests {
   /** Shorter than {@link #REQUEST_MS}, so that a request does not lapse. */
   private static final int REPEAT_MS = 2_000;
 
-  private final ClientAccess access;
+  private final ClusterInventory inventory;
+  private final Timeout timeout;
+  private final Consumer<String> progress;
 
   /** A sentinel that was down and does not answer is removed, or it would delay every poll. */
   private final List<Entry> asked;
 
-  SentinelRequests(ClusterInventory inventory) {
-    this.access = inventory.access();
+  SentinelRequests(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
+    this.inventory = inventory;
+    this.timeout = timeout;
+    this.progress = progress;
     this.asked = new ArrayList<>(inventory.members(ProcessRole.SENTINEL));
   }
 
   /** Returns the reports of the sentinels that answer, the newest topology first. */
   List<SentinelReport> reports() {
     List<SentinelReport> answers =
-        Parallel.each(asked, it -> SentinelReport.ask(it.address(), access)).stream()
+        Parallel.each(asked, it -> SentinelReport.ask(it.address(), inventory.access())).stream()
             .filter(SentinelReport::isReachable)
             .sorted(SentinelReport.AGE.reversed())
             .toList();
     asked.removeIf(sentinel ->
         !sentinel.isAlive()
-            && answers.stream().noneMatch(it -> it.from().equals(sentinel.address())));
+            && answers.stream().noneMatch(it -> it.address().equals(sentinel.address())));
     return answers;
+  }
+
+  /** Like {@link #reports}, but waits if all sentinels stall. */
+  List<SentinelReport> awaitReports() {
+    List<SentinelReport> reports = reports();
+    if (reports.isEmpty()) {
+      new SentinelCaller(inventory, timeout, progress).awaitResponse();
+    }
+    return reports.isEmpty() ? reports() : reports;
   }
 
   /**
@@ -65,11 +76,7 @@ final class SentinelRequests {
    * @param isAble selects the sentinels that know the command
    */
   void commit(
-      Predicate<SentinelReport> isAble,
-      Predicate<SentinelReport> isDone,
-      Timeout timeout,
-      Consumer<String> progress,
-      String... command) {
+      Predicate<SentinelReport> isAble, Predicate<SentinelReport> isDone, String... command) {
     long startMs = nowMs();
     long sentMs = startMs - REPEAT_MS;
     long undecidedUntilMs = startMs;
@@ -102,7 +109,7 @@ final class SentinelRequests {
           nowMs() - sentMs >= REPEAT_MS || refusals > 0 && refusals < reports.size();
       if (isNextDue && !reports.isEmpty()) {
         sentMs = nowMs();
-        refusal = send(reports.get(turn++ % reports.size()).from(), command);
+        refusal = send(reports.get(turn++ % reports.size()).address(), command);
         refusals = refusal == null || refusal.is(ErrorCode.TRYAGAIN) ? 0 : refusals + 1;
         if (refusal == null) {
           wasAccepted = true;
@@ -118,7 +125,8 @@ final class SentinelRequests {
   /** Returns null if the sentinel has accepted the request, or may have. */
   private Refusal send(Address sentinel, String... command) {
     try {
-      Reply reply = RespClient.callOnce(sentinel, TIMEOUT_MS, access, command);
+      Reply reply =
+          RespClient.callOnce(sentinel, SentinelReport.TIMEOUT_MS, inventory.access(), command);
       return reply instanceof Reply.Failure failure ? failure.refusal() : null;
     } catch (IOException _) {
       return null;

@@ -6,6 +6,7 @@ import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
+import io.vedette.protocol.status.ClusterDocument.ShardEntry;
 import java.util.function.Consumer;
 
 /**
@@ -19,8 +20,6 @@ public final class ShardHandover {
 
   /** After this time without a new epoch, the request is assumed to be lost. */
   private static final int REQUEST_MS = 10_000;
-
-  private record Master(String node, long epoch) {}
 
   private final SentinelCaller sentinels;
   private final Timeout timeout;
@@ -37,18 +36,19 @@ public final class ShardHandover {
    * first request.
    */
   public void run(String shard) {
-    Master before = master(shard);
+    ShardEntry before = find(shard);
     begin(shard);
     long startMs = nowMs();
     long repeatAtMs = startMs + REQUEST_MS;
     long epoch = before.epoch();
     while (true) {
       long askedMs = nowMs();
-      Master current = master(shard);
-      if (current.epoch() > before.epoch() && !current.node().equals(before.node())) {
+      ShardEntry current = find(shard);
+      if (current.epoch() > before.epoch()
+          && !current.master().node().equals(before.master().node())) {
         return;
       }
-      String unchanged = before.node() + " is still the master of " + shard;
+      String unchanged = before.master().node() + " is still the master of " + shard;
       if (timeout.hasExpired(askedMs - startMs, askedMs - startMs)) {
         throw new ClusterException(
             "handover failed: " + unchanged + "; check the replicas with 'vedette status'");
@@ -74,14 +74,9 @@ public final class ShardHandover {
     return sentinels.request("SENTINEL", "FAILOVER", shard);
   }
 
-  private Master master(String shard) {
-    return sentinels.topology().get("shards").items().stream()
-        .map(Reply::fields)
-        .filter(it -> it.get("name").is(shard))
-        .map(it ->
-            new Master(
-                it.get("master").fields().get("node").text(),
-                Long.parseLong(it.get("epoch").text())))
+  private ShardEntry find(String shard) {
+    return sentinels.topology().shards().stream()
+        .filter(it -> it.name().equals(shard))
         .findAny()
         .orElseThrow(
             () -> new ClusterException("handover failed: the sentinel does not know " + shard));

@@ -2,9 +2,7 @@ package io.vedette.cluster.view;
 
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The state of a shard, as reported by the sentinels and its copies.
@@ -42,29 +40,14 @@ public record ShardView(
               name + ": " + master.address() + " is " + master.role(),
               "send SCRIPT KILL or FUNCTION KILL, or wait for script-timeout-ms"));
     }
-    List<Problem> missing = new ArrayList<>();
     if (!master.isMaster()) {
-      missing.add(
-          ProblemCode.NO_MASTER.of(
-              name, name + ": " + master.address() + " is not master yet (" + master.role() + ")"));
-      return missing;
+      String cause = name + ": " + master.address() + " is not master yet (" + master.role() + ")";
+      return List.of(ProblemCode.NO_MASTER.of(name, cause));
     }
-    long inSync =
-        replicas.stream()
-            .filter(copy -> copy.follows() && copy.offsetBytes() >= beforeBytes)
-            .count();
-    if (inSync < wanted || master.onlineReplicas() < wanted) {
-      missing.add(
-          ProblemCode.REPLICA_MISSING.of(
-              name,
-              String.format(
-                  Locale.ROOT,
-                  "%s: %d of %d replicas in sync",
-                  name,
-                  Math.min(inSync, master.onlineReplicas()),
-                  wanted)));
-    }
-    return missing;
+    long following = replicas.stream().filter(it -> it.follows() && lagBytes(it) == 0).count();
+    long inSync = Math.min(following, master.onlineReplicas());
+    String cause = name + ": " + inSync + " of " + wanted + " replicas in sync";
+    return inSync < wanted ? List.of(ProblemCode.REPLICA_MISSING.of(name, cause)) : List.of();
   }
 
   /** Returns the bytes that a replica lacks of what the master had when the survey began. */

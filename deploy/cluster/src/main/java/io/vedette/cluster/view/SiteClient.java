@@ -1,7 +1,5 @@
 package io.vedette.cluster.view;
 
-import io.vedette.client.Address;
-import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
@@ -11,7 +9,6 @@ import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.runtime.MonotonicClock;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -33,11 +30,6 @@ public final class SiteClient {
   /** Creates a client that waits for stalled sentinels. */
   public SiteClient(ClusterInventory inventory) {
     this.sentinels = new SentinelCaller(inventory, Timeout.whileProgressing(), _ -> {});
-  }
-
-  /** Creates a client that tries each sentinel once. */
-  public SiteClient(List<Address> sentinels, ClientAccess access) {
-    this.sentinels = new SentinelCaller(sentinels, access);
   }
 
   /**

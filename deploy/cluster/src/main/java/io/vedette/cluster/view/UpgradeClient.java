@@ -5,8 +5,8 @@ import static io.vedette.runtime.MonotonicClock.nowMs;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
+import io.vedette.protocol.status.UpgradeView;
 import io.vedette.protocol.topology.SentinelGroup;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -20,25 +20,18 @@ public final class UpgradeClient {
   private static final int REPORTED_MS = 10_000;
 
   private final SentinelRequests sentinels;
-  private final SentinelCaller caller;
   private final Timeout timeout;
-  private final Consumer<String> progress;
 
   public UpgradeClient(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
-    this.sentinels = new SentinelRequests(inventory);
-    this.caller = new SentinelCaller(inventory, timeout, progress);
+    this.sentinels = new SentinelRequests(inventory, timeout, progress);
     this.timeout = timeout;
-    this.progress = progress;
   }
 
   /** Returns the current state. Fails unless a sentinel with a topology responds. */
   public UpgradeView view() {
-    List<SentinelReport> reports = sentinels.reports();
-    if (reports.isEmpty()) {
-      caller.awaitResponse();
-      reports = sentinels.reports();
-    }
-    return UpgradeView.newest(reports)
+    return SentinelReport.newest(sentinels.awaitReports())
+        .filter(it -> it.epoch() > 0)
+        .map(it -> it.document().upgrade())
         .orElseThrow(() -> new ClusterException("no sentinel with a topology responds"));
   }
 
@@ -46,7 +39,7 @@ public final class UpgradeClient {
     UpgradeView before = view();
     // An earlier hold proves nothing, because its end may be about to commit.
     UpgradeView view = commit("HOLD", it -> it.isHeld() && it.holds() > before.holds());
-    if (!view.level().equals(before.level())) {
+    if (!view.featureLevel().equals(before.featureLevel())) {
       throw new ClusterException(
           "the sentinels raised the level before the hold took effect: " + view.summary());
     }
@@ -86,9 +79,7 @@ public final class UpgradeClient {
     view();
     sentinels.commit(
         it -> it.epoch() > 0,
-        it -> it.upgrade().filter(isDone).isPresent(),
-        timeout,
-        progress,
+        it -> isDone.test(it.document().upgrade()),
         "SENTINEL",
         "UPGRADE",
         step);

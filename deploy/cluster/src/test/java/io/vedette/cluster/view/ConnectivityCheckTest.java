@@ -2,26 +2,20 @@ package io.vedette.cluster.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vedette.client.Reply;
 import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.status.ClusterDocument.ProcessEntry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ConnectivityCheckTest {
-  private static Reply process(String name, int alive, int silentMs) {
-    return new Reply.Many(
-        List.of(
-            new Reply.Text("name"),
-            new Reply.Text(name),
-            new Reply.Text("alive"),
-            new Reply.Number(alive),
-            new Reply.Text("silent-ms"),
-            new Reply.Number(silentMs)));
+  private static ProcessEntry process(String name, int alive, int silentMs) {
+    return DocumentReader.read(
+        Replies.array("name", name, "alive", alive, "silent-ms", silentMs), ProcessEntry.class);
   }
 
   @Test
   void reportsEachBrokenLinkWithItsDirection() {
-    List<Reply> processes =
+    List<ProcessEntry> processes =
         List.of(process("node-1", 1, 0), process("node-2", 0, 0), process("proxy-1", 1, 4000));
     assertThat(
             Problem.sentences(

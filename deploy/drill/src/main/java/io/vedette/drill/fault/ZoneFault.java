@@ -22,10 +22,10 @@ record ZoneFault(String zone, LocalCluster cluster, List<Running> processes)
 
   /** Returns why the cluster has no zones that it can lose safely; empty if it has. */
   static Optional<String> obstacle(ClusterView view) {
-    if (view.zones().isEmpty()) {
+    if (view.document().zones().isEmpty()) {
       return Optional.of("the cluster has no zones; start it with 'vedette up --zones 3'");
     }
-    return view.zoneWarnings().stream().findFirst();
+    return view.document().zoneWarnings().stream().findFirst();
   }
 
   /** Targets the zone of the given copy. */

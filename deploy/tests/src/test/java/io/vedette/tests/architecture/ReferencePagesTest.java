@@ -2,9 +2,14 @@ package io.vedette.tests.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.cli.command.StatusJson;
 import io.vedette.protocol.health.ProblemCode;
+import io.vedette.runtime.json.Document;
+import io.vedette.runtime.json.DocumentField;
 import io.vedette.testkit.Checkout;
 import java.io.IOException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,16 +73,24 @@ class ReferencePagesTest {
 
   @Test
   void theStatusPageListsExactlyTheJsonFieldsOfStatus() throws IOException {
-    Map<String, String> sources = sources("");
-    String writers =
-        sources.get("StatusReport.java")
-            + sources.get("Problem.java")
-            + sources.get("BackupStatus.java")
-            + sources.get("SiteStatus.java");
+    Set<String> fields = new TreeSet<>(ProblemCode.NO_MASTER.of("", "").fields().keySet());
+    fieldsOf(StatusJson.class).forEach(fields::add);
     String firstColumn =
         String.join("", find("(?m)^\\| (`[^|]+)\\|", Files.readString(PAGES.resolve("STATUS.md"))));
-    assertThat(find("`(\\w+)`", firstColumn))
-        .isEqualTo(find("(?:root|json)\\.put\\(\\s*\"(\\w+)\"", writers));
+    assertThat(find("`(\\w+)`", firstColumn)).isEqualTo(fields);
+  }
+
+  private static Stream<String> fieldsOf(Type type) {
+    return switch (type) {
+      case ParameterizedType container ->
+          Stream.of(container.getActualTypeArguments()).flatMap(ReferencePagesTest::fieldsOf);
+      case Class<?> document when Document.class.isAssignableFrom(document) ->
+          DocumentField.of(document).stream()
+              .flatMap(it ->
+                  Stream.concat(
+                      Stream.of(it.name()), fieldsOf(it.accessor().getGenericReturnType())));
+      default -> Stream.empty();
+    };
   }
 
   @Test

@@ -5,7 +5,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Writes maps, collections, strings, numbers and booleans as JSON; finite doubles with 3 digits.
+ * Writes {@linkplain Document documents}, maps, collections, strings, numbers and booleans as JSON;
+ * finite doubles with 3 digits.
  */
 public final class Json {
   /** A value that is JSON already. */
@@ -24,6 +25,7 @@ public final class Json {
     switch (value) {
       case null -> out.append("null");
       case Written written -> out.append(written.json());
+      case Document document -> write(document.fields(), out);
       case Map<?, ?> map -> {
         String separator = "{";
         for (Map.Entry<?, ?> entry : map.entrySet()) {

@@ -1,5 +1,6 @@
 package io.vedette.backup.schedule;
 
+import io.vedette.runtime.json.Document;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,6 +13,7 @@ import java.util.Map;
  * @param destination empty if backups are off
  * @param sentinel the name of the sentinel that runs the job; empty if none does
  * @param ageSeconds the age of the last good backup; -1 if there is none or it is unknown
+ * @param archive whether the replication streams are archived
  * @param archiveLagMs the age of the newest restorable point; -1 if there is none
  * @param retentionNotice what the end of a grace period deletes; empty outside a grace period
  * @param error why the last attempt failed; empty after a success
@@ -21,11 +23,12 @@ public record BackupStatus(
     String sentinel,
     long intervalSeconds,
     long ageSeconds,
-    boolean isArchiving,
+    boolean archive,
     long archiveLagMs,
     long archiveGaps,
     String retentionNotice,
-    String error) {
+    String error)
+    implements Document {
   public static final BackupStatus OFF = new BackupStatus("", "", 0, -1, false, -1, 0, "", "");
 
   private static final int MAX_ERROR_CHARS = 1_000;
@@ -58,7 +61,7 @@ public record BackupStatus(
   /** Reads {@code name:value} lines. Text without the fields, such as an error, means off. */
   public static BackupStatus parse(String info) {
     Map<String, String> fields = new HashMap<>();
-    OFF.fields().forEach((name, value) -> fields.put(name, value.toString()));
+    OFF.infoFields().forEach((name, value) -> fields.put(name, value.toString()));
     info.lines()
         .map(line -> line.split(":", 2))
         .filter(pair -> pair.length == 2)
@@ -81,7 +84,7 @@ public record BackupStatus(
         sentinel,
         intervalSeconds,
         ageSeconds,
-        isArchiving,
+        archive,
         archiveLagMs,
         gaps,
         retentionNotice,
@@ -93,33 +96,18 @@ public record BackupStatus(
   }
 
   /** Returns the fields for INFO. */
-  public Map<String, Object> fields() {
+  public Map<String, Object> infoFields() {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("backup_destination", destination);
     fields.put("backup_sentinel", sentinel);
     fields.put("backup_interval_seconds", intervalSeconds);
     fields.put("backup_age_seconds", ageSeconds);
-    fields.put("backup_archive", isArchiving ? 1 : 0);
+    fields.put("backup_archive", archive ? 1 : 0);
     fields.put("backup_archive_lag_ms", archiveLagMs);
     fields.put("backup_archive_gaps", archiveGaps);
     fields.put("backup_retention_notice", retentionNotice);
     fields.put("backup_error", error);
     return fields;
-  }
-
-  /** Returns the object for {@code status --json}. */
-  public Map<String, Object> json() {
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("destination", destination);
-    json.put("sentinel", sentinel);
-    json.put("intervalSeconds", intervalSeconds);
-    json.put("ageSeconds", ageSeconds);
-    json.put("archive", isArchiving);
-    json.put("archiveLagMs", archiveLagMs);
-    json.put("archiveGaps", archiveGaps);
-    json.put("retentionNotice", retentionNotice);
-    json.put("error", error);
-    return json;
   }
 
   /** Returns a human-readable description, without the error. */
@@ -131,7 +119,7 @@ public record BackupStatus(
     parts.add(destination + (sentinel.isEmpty() ? "" : " by " + sentinel));
     parts.add(
         ageSeconds < 0 ? "no good backup known" : "last good backup " + span(ageSeconds) + " ago");
-    if (isArchiving) {
+    if (archive) {
       String withoutLag = sentinel.isEmpty() ? "archive lag unknown" : "nothing archived yet";
       parts.add(archiveLagMs < 0 ? withoutLag : "archive lag " + span(archiveLagMs / 1000));
       parts.add(archiveGaps + (archiveGaps == 1 ? " gap" : " gaps"));

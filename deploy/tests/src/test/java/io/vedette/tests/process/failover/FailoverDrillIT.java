@@ -79,7 +79,8 @@ class FailoverDrillIT {
     Address master = view.shards().getFirst().master().address();
     assertZone(master, view.nodes().get(master).replace("node", "zone"));
     assertZone(cluster.proxy(), "zone-1");
-    assertThat(view.zones().getLast().processes()).containsExactly("node-3", "sentinel-3");
+    assertThat(view.document().zones().getLast().processes())
+        .containsExactly("node-3", "sentinel-3");
   }
 
   private static void assertZone(Address server, String zone) throws IOException {

@@ -73,7 +73,7 @@ class HealingIT {
     cluster.restart(master);
     assertStored("crash");
     write("after the crash");
-    assertThat(cluster.view().recovery().dataLosses()).isEmpty();
+    assertThat(cluster.view().document().recovery().dataLosses()).isEmpty();
     cluster.restart(dead);
   }
 
@@ -92,7 +92,7 @@ class HealingIT {
     nodes.subList(1, 3).forEach(cluster::restart);
     assertStored(signal);
     write("after the shutdown");
-    assertThat(cluster.view().recovery().dataLosses()).isEmpty();
+    assertThat(cluster.view().document().recovery().dataLosses()).isEmpty();
     cluster.restart(nodes.getFirst());
   }
 
@@ -117,7 +117,7 @@ class HealingIT {
     nodes.subList(1, 3).forEach(cluster::restart);
     assertStored("synced");
     write("after the crash");
-    assertThat(cluster.view().recovery().dataLosses())
+    assertThat(cluster.view().document().recovery().dataLosses())
         .hasSize(SHARDS)
         .allMatch(loss -> loss.contains(nodes.getFirst().member().name()));
     cluster.restart(nodes.getFirst());

@@ -138,7 +138,7 @@ class MultipleFailuresIT {
     await().atMost(WAIT_TIMEOUT).untilAsserted(() -> assertThat(replaced).isNotEmptyDirectory());
     assertThat(run("status").text()).contains("data loss: shard-0: " + survivor.member().name());
     assertThat(run("recover", "--acknowledge").status()).isZero();
-    assertThat(cluster.view().recovery().dataLosses()).isEmpty();
+    assertThat(cluster.view().document().recovery().dataLosses()).isEmpty();
   }
 
   private static void rewriteAof(Address copy) throws IOException {

@@ -21,11 +21,14 @@ import io.vedette.cluster.PrivateFile;
 import io.vedette.cluster.local.ClusterStateFile.Running;
 import io.vedette.cluster.local.PreviousCluster;
 import io.vedette.cluster.process.ClusterMember;
+import io.vedette.cluster.view.ProblemClient;
 import io.vedette.drill.Drill;
 import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.report.DrillOptions;
 import io.vedette.drill.report.DrillReport;
 import io.vedette.drill.report.DrillText;
+import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.tests.process.Servers;
 import io.vedette.tests.process.SteadyWriter;
 import io.vedette.tests.process.TestDeployment;
@@ -262,10 +265,15 @@ class SecuredClusterIT {
     await()
         .atMost(WAIT_TIMEOUT)
         .untilAsserted(() ->
-            assertThat(cluster.view().notices().certificateDays())
+            assertThat(cluster.view().certificateDays())
                 .hasSize(members().size())
                 .allSatisfy((_, days) -> assertThat(days).isEqualTo(19)));
-    assertThat(cluster.view().warnings()).singleElement().asString().startsWith("renew the TLS");
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .untilAsserted(() ->
+            assertThat(ProblemClient.problems(cluster.view(), SiteStatus.NONE))
+                .filteredOn(it -> it.code() == ProblemCode.CERTIFICATE_EXPIRING)
+                .hasSize(members().size()));
     for (ClusterMember member : members()) {
       assertThat(metricsAt(member.httpPort())).contains("vedette_tls_certificate_days_left 19.");
     }

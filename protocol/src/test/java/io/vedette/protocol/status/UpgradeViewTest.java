@@ -1,4 +1,4 @@
-package io.vedette.cluster.view;
+package io.vedette.protocol.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
