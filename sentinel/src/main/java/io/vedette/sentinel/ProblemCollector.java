@@ -1,6 +1,7 @@
 package io.vedette.sentinel;
 
 import io.vedette.control.ComparedSettings;
+import io.vedette.control.HostMemory;
 import io.vedette.control.message.Notices;
 import io.vedette.control.message.Role;
 import io.vedette.control.state.FailedSaves;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -39,6 +41,7 @@ final class ProblemCollector {
   private final ControlTransport wire;
   private final NodeStatsCache replies;
   private final NodeStatsCache settings;
+  private final NodeStatsCache memory;
   private final Executor worker = MemberContext.current().newWorker("diagnosis");
 
   ProblemCollector(SentinelControl control, SentinelConfig config, ControlTransport wire) {
@@ -47,6 +50,7 @@ final class ProblemCollector {
     this.config = config;
     this.replies = cacheOf(ProblemQuery.SUBJECT);
     this.settings = cacheOf(ComparedSettings.SUBJECT);
+    this.memory = cacheOf(HostMemory.SUBJECT);
   }
 
   private NodeStatsCache cacheOf(String subject) {
@@ -55,18 +59,30 @@ final class ProblemCollector {
   }
 
   CompletableFuture<List<Problem>> collect(SentinelViews views) {
+    Map<String, Endpoint> nodes = running(views, Role.NODE::equals);
+    CompletableFuture<List<Problem>> comparisons =
+        settings
+            .fetch(nodesAndProxies(views))
+            .thenCombineAsync(
+                memory.fetch(nodes),
+                (values, needs) -> {
+                  List<Problem> found = new ArrayList<>(ComparedSettings.compare(values));
+                  found.addAll(HostMemory.check(needs, nodes));
+                  return found;
+                },
+                worker);
     return replies
         .fetch(peers(views))
         .thenCombineAsync(
-            settings.fetch(nodesAndProxies(views)),
-            (byPeer, settingsByName) -> {
+            comparisons,
+            (byPeer, compared) -> {
               List<Problem> reported =
                   new ArrayList<>(
                       CpuLimitCheck.addTo(ownProblems(views), config.name(), CpuQuota.ofProcess()));
               reported.addAll(FailedSaves.ofMember().problems(config.name()));
               reported.addAll(wire.foreignPeerProblems());
               byPeer.values().forEach(reply -> reported.addAll(ProblemQuery.decode(reply)));
-              reported.addAll(ComparedSettings.compare(settingsByName));
+              reported.addAll(compared);
               reported.sort(Comparator.comparing(Problem::subject));
               return ClusterDiagnosis.of(
                   views, control.backupStatus(), control.siteStatus(), reported);
@@ -96,8 +112,12 @@ final class ProblemCollector {
 
   /** An embedded proxy has its node's name and address. */
   private static Map<String, Endpoint> nodesAndProxies(SentinelViews views) {
+    return running(views, role -> role != Role.SENTINEL);
+  }
+
+  private static Map<String, Endpoint> running(SentinelViews views, Predicate<Role> isWanted) {
     return views.processes().stream()
-        .filter(process -> process.alive() && process.role() != Role.SENTINEL)
+        .filter(process -> process.alive() && isWanted.test(process.role()))
         .collect(Collectors.toMap(ProcessView::name, ProcessView::control, (first, _) -> first));
   }
 

@@ -111,6 +111,10 @@ public final class JvmProcessInfo implements ProcessInfo {
 
   @Override
   public long systemMemoryBytes() {
+    return hostMemoryBytes();
+  }
+
+  public static long hostMemoryBytes() {
     long bytes = bytes(read("/proc/meminfo"), "MemTotal");
     return bytes != 0
         ? bytes

@@ -15,6 +15,7 @@ import io.vedette.control.ComparedSettings;
 import io.vedette.control.ConfiguredDefaultUser;
 import io.vedette.control.ControlPlane;
 import io.vedette.control.DataDirectory;
+import io.vedette.control.HostMemory;
 import io.vedette.control.LoopDispatchers;
 import io.vedette.control.MembershipAdapter;
 import io.vedette.control.SentinelDiscovery;
@@ -31,6 +32,7 @@ import io.vedette.node.copy.CopyDirectives;
 import io.vedette.node.copy.DatabaseSettings;
 import io.vedette.node.engine.dispatch.ShardActor;
 import io.vedette.node.engine.loop.EventLoops;
+import io.vedette.node.metrics.JvmProcessInfo;
 import io.vedette.node.proxy.ProxyActor;
 import io.vedette.node.subsystem.acl.AccessDirectives;
 import io.vedette.node.subsystem.control.CopyControlMessage;
@@ -51,6 +53,7 @@ import io.vedette.runtime.config.CommandLine;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigFile;
 import io.vedette.runtime.config.ConfigSet;
+import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.process.BackgroundThreads;
 import io.vedette.runtime.process.MemberContext;
 import io.vedette.runtime.process.Systemd;
@@ -143,6 +146,7 @@ public final class NodeProcess {
     List<String> compared = new ArrayList<>(ComparedSettings.OF_NODE);
     proxy.ifPresent(_ -> compared.addAll(ComparedSettings.OF_PROXY));
     ComparedSettings.registerQuery(controlTransport.queries(), config, compared);
+    controlTransport.queries().answer(HostMemory.SUBJECT, _ -> describeMemory(config));
     proxy.ifPresent(open -> open.port().join(controlTransport));
     EventLoops loops =
         new EventLoops(
@@ -386,5 +390,12 @@ public final class NodeProcess {
                       Role.PROXY.actorName()))));
       return Behaviors.receive(Void.class).onSignal(Terminated.class, _ -> fail(member)).build();
     });
+  }
+
+  private static CompletableFuture<String> describeMemory(ConfigSet config) {
+    long maxBytes = Long.parseLong(config.matching(List.of("maxmemory")).get("maxmemory"));
+    return CompletableFuture.completedFuture(
+        HostMemory.of(maxBytes, MemoryBudgets.LIMIT_BYTES, JvmProcessInfo.hostMemoryBytes())
+            .encode());
   }
 }

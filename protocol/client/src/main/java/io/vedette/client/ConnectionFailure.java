@@ -15,6 +15,11 @@ public final class ConnectionFailure {
 
   private ConnectionFailure() {}
 
+  /** Returns whether a server has sent Redis's error for {@code maxclients}, which has no code. */
+  public static boolean isAtMaxClients(String error) {
+    return error.equals("ERR max number of clients reached");
+  }
+
   /** Returns whether the server was unreachable or silent, as opposed to rejecting the client. */
   public static boolean isUnresponsive(IOException failure) {
     for (Throwable at = failure; at != null; at = at.getCause()) {

@@ -137,6 +137,10 @@ public final class RespClient implements Closeable {
         return;
       }
       refusal = message;
+      if (ConnectionFailure.isAtMaxClients(message)) {
+        // The server has closed the connection, so another login would hide the reason.
+        break;
+      }
     }
     if (!refusal.isEmpty()) {
       throw new IOException(refusal);

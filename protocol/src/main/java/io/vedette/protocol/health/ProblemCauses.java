@@ -54,7 +54,7 @@ public record ProblemCauses(
       case NO_MASTER -> isLost && isHost || isQuorumLost || isSame && isCritical(cause);
       case WRITES_REFUSED -> code == ProblemCode.DISK_FAILED && isHost || isQuorumLost;
       case NO_QUORUM -> isSentinelLost;
-      case NO_FAILOVER -> isQuorumLost || isSentinelLost && isAboutCluster(effect);
+      case NO_FAILOVER, NO_TOPOLOGY -> isQuorumLost || isSentinelLost && isAboutCluster(effect);
       case NO_PROXY -> code == ProblemCode.PROCESS_DOWN && isProxy;
       case BACKUP_FAILING -> isQuorumLost;
       case ZONE_AT_RISK ->
@@ -69,7 +69,8 @@ public record ProblemCauses(
       case PROBE_FAILED ->
           isLost && isSame
               || isQuorumLost && nodesByShard.containsKey(effect.subject())
-              || code == ProblemCode.NO_MASTER && proxies.contains(effect.subject());
+              || (code == ProblemCode.NO_MASTER || code == ProblemCode.NO_TOPOLOGY)
+                  && proxies.contains(effect.subject());
       default -> false;
     };
   }

@@ -30,6 +30,7 @@ class ProblemCausesTest {
           script-busy shard-0; commands-failing cluster,               script-busy shard-0
           script-busy shard-0; commands-failing shard-1,               commands-failing shard-1
           process-down n3; no-master shard-1; probe-failed p1,         process-down n3
+          process-down s1; no-topology cluster; probe-failed p1,       process-down s1
           process-down p1; zone-at-risk a,                             zone-at-risk a
           process-down n1; process-down n2,                            process-down n2
           """)

@@ -78,21 +78,7 @@ public final class SizeSettings {
           answer.accept(outOfRange(name, 0, MAX_REPLICAS));
           return;
         }
-        control.query(
-            views -> Integer.parseInt(of(views).get(NODES)),
-            nodes -> {
-              if (number >= nodes) {
-                answer.accept(
-                    "ERR CONFIG SET failed (possibly related to argument 'replicas') - "
-                        + number
-                        + " replicas plus a master need more than the current "
-                        + nodes
-                        + " nodes: add a node first");
-              } else {
-                control.broadcastSetting(REPLICAS, Integer.toString(number));
-                answer.accept(OK);
-              }
-            });
+        control.query(views -> views, views -> answer.accept(changeReplicas(number, views)));
       }
       case SHARDS -> {
         if (number < 1) {
@@ -103,21 +89,33 @@ public final class SizeSettings {
       }
       case NODES ->
           answer.accept(
-              "ERR CONFIG SET failed (possibly related to argument 'nodes') - the number"
-                  + " of nodes cannot be set directly: start a node to add it, or use SENTINEL"
-                  + " LEAVE to remove one");
+              failure(
+                  NODES,
+                  "the number of nodes cannot be set directly: start a node to add it, or use SENTINEL"
+                      + " LEAVE to remove one"));
       default -> throw new IllegalArgumentException(name + " is not one of " + NAMES);
     }
   }
 
+  private String changeReplicas(int replicas, SentinelViews views) {
+    int nodes = Integer.parseInt(of(views).get(NODES));
+    if (!views.group().hasMajority()) {
+      return failure(REPLICAS, "no majority of the voting sentinels is running: start them first");
+    }
+    if (replicas >= nodes) {
+      String need = " replicas plus a master need more than the current " + nodes + " nodes";
+      return failure(REPLICAS, replicas + need + ": add a node first");
+    }
+    control.broadcastSetting(REPLICAS, Integer.toString(replicas));
+    return OK;
+  }
+
   private static String outOfRange(String name, int minimum, int maximum) {
-    return "ERR CONFIG SET failed (possibly related to argument '"
-        + name
-        + "') - argument must be between "
-        + minimum
-        + " and "
-        + maximum
-        + " inclusive";
+    return failure(name, "argument must be between " + minimum + " and " + maximum + " inclusive");
+  }
+
+  private static String failure(String name, String reason) {
+    return "ERR CONFIG SET failed (possibly related to argument '" + name + "') - " + reason;
   }
 
   private static int number(String text) {

@@ -116,12 +116,13 @@ public final class ClusterStatsJson {
     if (!report.condition().disk().isWorking()) {
       return "disk is full, fails or hangs";
     }
-    if (isMaster) {
-      return report.leaseHeld() || report.condition().hasOnlyReplicaLease()
-          ? ""
-          : "rejecting writes: no lease";
+    if (isMaster && !report.leaseHeld() && !report.condition().hasOnlyReplicaLease()) {
+      return copy.isLeaseOverdue() ? "rejecting writes: no lease" : "changing its role";
     }
-    return report.linkUp() ? "" : "link to the master is down";
+    if (!isMaster && !report.linkUp()) {
+      return copy.isLinkOverdue() ? "link to the master is down" : "connecting to the master";
+    }
+    return "";
   }
 
   private static long offset(CopyView copy) {

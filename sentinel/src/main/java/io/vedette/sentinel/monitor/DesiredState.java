@@ -68,8 +68,14 @@ public final class DesiredState {
   }
 
   public int get(AgreedSetting setting) {
-    int agreed = setting.in(ledger.committed().sentinels(), config);
-    return setting == AgreedSetting.REPLICAS ? replicas.orElse(agreed) : agreed;
+    return isOverridden(setting)
+        ? replicas.getAsInt()
+        : setting.in(ledger.committed().sentinels(), config);
+  }
+
+  /** Returns whether a value from CONFIG SET applies in place of the files' values. */
+  public boolean isOverridden(AgreedSetting setting) {
+    return setting == AgreedSetting.REPLICAS && replicas.isPresent();
   }
 
   /** Returns the nodes that are being drained of their shard copies. */

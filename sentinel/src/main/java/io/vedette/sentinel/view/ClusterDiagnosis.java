@@ -120,6 +120,7 @@ public final class ClusterDiagnosis {
         problems.stream().filter(it -> it.code() == ProblemCode.DISK_FAILED).toList();
     views.recovery().findings().stream()
         .filter(it -> disks.stream().noneMatch(it::isSameAs))
+        .filter(it -> it.code() != ProblemCode.REPLICA_SYNCING || !isNew(it.subject()))
         .forEach(problems::add);
     for (Shard shard : views.topology().shards()) {
       if (!shard.dataLoss().isEmpty()) {
@@ -207,12 +208,7 @@ public final class ClusterDiagnosis {
         running.stream().filter(copy -> copy.node().equals(shard.master())).findAny();
     String title = name + ": the master on " + shard.master();
     // After this sentinel starts, a copy is unknown until it reports or times out.
-    List<String> unknown =
-        views.copies(name).stream()
-            .filter(copy -> !copy.down() && copy.report().isEmpty())
-            .map(CopyView::node)
-            .toList();
-    if (unknown.contains(shard.master())) {
+    if (views.copies(name).stream().limit(1).anyMatch(it -> !it.down() && it.report().isEmpty())) {
       return;
     }
     if (master.isEmpty()) {
@@ -227,16 +223,21 @@ public final class ClusterDiagnosis {
     } else if (views.copies(name).getFirst().isLeaseOverdue()) {
       add(ProblemCode.WRITES_REFUSED, name, title + " has no lease");
     }
-    long linked =
-        running.stream()
-            .filter(copy -> !copy.node().equals(shard.master()) && copy.linkUp())
-            .count();
-    if (linked + unknown.size() < views.replicas()) {
+    List<CopyView> replicas = views.copies(name).stream().skip(1).toList();
+    long expected = replicas.stream().filter(it -> !it.down() && !it.isLinkOverdue()).count();
+    long linked = running.stream().filter(it -> it != master.get() && it.linkUp()).count();
+    if (expected < Math.min(views.replicas(), isNew(name) ? replicas.size() : Integer.MAX_VALUE)) {
       add(
           ProblemCode.REPLICA_MISSING,
           name,
           name + ": " + linked + " of " + views.replicas() + " replicas in sync");
     }
+  }
+
+  /** Returns whether a reshard is still adding the copies of a shard that has no slots yet. */
+  private boolean isNew(String shard) {
+    return views.topology().shard(shard).filter(it -> it.slots().isEmpty()).isPresent()
+        && views.moves().stream().anyMatch(it -> it.to().equals(shard));
   }
 
   private void checkDiskLatency(HealthReport copy) {

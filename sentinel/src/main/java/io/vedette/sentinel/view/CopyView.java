@@ -16,4 +16,12 @@ public record CopyView(
     boolean down,
     boolean isLeaseOverdue,
     Optional<HealthReport> report,
-    Optional<CopyWeight> weight) {}
+    Optional<CopyWeight> weight) {
+  /** Longer than a replica needs to follow a new master, or to copy an empty shard. */
+  private static final int CONNECT_MS = 3_000;
+
+  /** Returns whether this replica's link is down, and for longer than a planned change explains. */
+  public boolean isLinkOverdue() {
+    return report.filter(it -> !it.linkUp() && it.linkDownMs() >= CONNECT_MS).isPresent();
+  }
+}

@@ -59,7 +59,9 @@ public record FailureModel(
   }
 
   private List<String> shardsLeftWith(Set<String> lost, BiPredicate<Integer, Integer> test) {
+    // A shard without slots, as a reshard creates it, has no data to lose.
     return topology.shards().stream()
+        .filter(shard -> !shard.slots().isEmpty())
         .filter(shard -> {
           int left = remaining(shard, lost).size();
           return left < remaining(shard, Set.of()).size()

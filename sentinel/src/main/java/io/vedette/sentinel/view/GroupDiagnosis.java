@@ -91,6 +91,9 @@ final class GroupDiagnosis {
       Map<Member, Map<String, Integer>> files, DesiredState desired) {
     List<String> warnings = new ArrayList<>();
     for (AgreedSetting setting : AgreedSetting.values()) {
+      if (desired.isOverridden(setting)) {
+        continue;
+      }
       int agreed = desired.get(setting);
       Map<Integer, Set<String>> namesByValue = new TreeMap<>();
       files.forEach((sentinel, file) ->

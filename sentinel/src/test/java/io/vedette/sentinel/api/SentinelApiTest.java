@@ -153,6 +153,13 @@ class SentinelApiTest {
   }
 
   @Test
+  void aChangeOfTheReplicasNeedsAMajorityOfTheSentinels() throws IOException {
+    fixture.sentinel.hasMajority = false;
+    assertThat(client.call("CONFIG SET replicas 0")).startsWith("-ERR").contains("no majority");
+    assertThat(fixture.sentinel.told).isEmpty();
+  }
+
+  @Test
   void leaveMarksANodeAsLeavingAndStayCancelsIt() throws IOException {
     assertThat(client.call("SENTINEL LEAVE node-9")).isEqualTo("-ERR no such node: node-9");
     assertThat(client.call("SENTINEL LEAVE node-1")).isEqualTo("+OK");

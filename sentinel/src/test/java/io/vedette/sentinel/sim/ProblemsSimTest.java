@@ -13,6 +13,7 @@ import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SiteStatus;
@@ -160,6 +161,32 @@ class ProblemsSimTest {
     }
     assertThat(problemsAfter(3 * SETTLE_MS)).isEmpty();
     assertThat(cluster.topology().shards()).isNotEqualTo(before.shards());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"handover", "reshard"})
+  void aPlannedChangeRaisesNoAlarmWhileItRuns(String change) {
+    Topology before = cluster.topology();
+    if (change.equals("handover")) {
+      asked.core.requestFailover(SHARD, asked.clockMs());
+    } else {
+      asked.core.requestReshard(3, asked.clockMs());
+    }
+    for (int ms = 0; ms < 500 || ms < SETTLE_MS && !cluster.topology().moves().isEmpty(); ms += 5) {
+      cluster.world.runFor(5);
+      assertThat(diagnose()).isEmpty();
+      assertThat(ClusterStatsJson.of(views(asked), List.of()).get("shards").toString())
+          .doesNotContain("no lease", "is down");
+    }
+    assertThat(cluster.topology().shards()).isNotEqualTo(before.shards());
+    assertThat(cluster.topology().moves()).isEmpty();
+  }
+
+  @Test
+  void aReplicaCountFromConfigSetIsNoProblem() {
+    cluster.say(DatabaseSize.REPLICAS, "1");
+    assertThat(problemsAfter(SETTLE_MS)).isEmpty();
+    assertThat(cluster.topology().copies()).hasSize(2);
   }
 
   @Test

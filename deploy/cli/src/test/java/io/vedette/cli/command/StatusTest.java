@@ -109,6 +109,42 @@ class StatusTest {
   }
 
   @Test
+  void aShardThatAReshardCreatesLacksNoNodes() throws IOException {
+    try (ScriptedProcess sentinel = new ScriptedProcess();
+        ScriptedProcess node = new ScriptedProcess()) {
+      List<Object> copy = node.entry("node", "node-1", true);
+      List<Object> shard = ScriptedProcess.shard(copy, copy);
+      shard.set(shard.indexOf("slots") + 1, "");
+      List<?> moves = List.of(List.of("slots", "1", "to", "shard-0", "phase", "planned"));
+      List<?> processes = List.of(copy, sentinel.entry("sentinel", "sentinel-1", true));
+      sentinel.answerAsSentinel(_ ->
+          List.of("epoch", 1, "shards", List.of(shard), "moves", moves, "processes", processes));
+      node.answer(_ -> List.of("master", 0, List.of()));
+
+      assertThat(status("--sentinel", sentinel.address().toString()))
+          .contains("the reshard is creating shard-0 [replica-syncing]")
+          .doesNotContain("add nodes");
+    }
+  }
+
+  @Test
+  void aSentinelAtMaxclientsIsNoNetworkProblem() throws IOException {
+    try (ScriptedProcess sentinel = new ScriptedProcess();
+        ScriptedProcess full = new ScriptedProcess()) {
+      List<?> processes =
+          List.of(
+              sentinel.entry("sentinel", "sentinel-1", true),
+              full.entry("sentinel", "sentinel-2", true));
+      sentinel.answerAsSentinel(_ -> List.of("epoch", 1, "processes", processes));
+      full.answer(_ -> new ScriptedProcess.ErrorReply("ERR max number of clients reached"));
+
+      assertThat(status("--sentinel", sentinel.address().toString()))
+          .contains(full.address() + "  at maxclients", "raise 'maxclients'")
+          .doesNotContain("network", "not responding");
+    }
+  }
+
+  @Test
   void aSilentHostIsAskedOnce() throws IOException {
     try (ScriptedProcess sentinel = new ScriptedProcess();
         ScriptedProcess replica = new ScriptedProcess();

@@ -8,6 +8,7 @@ import io.vedette.cluster.Parallel;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
+import io.vedette.cluster.view.SentinelReport.Outcome;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.health.ZoneView;
@@ -213,17 +214,17 @@ public record ClusterView(
       }
     }
     for (SentinelReport sentinel : sentinels) {
-      if (!sentinel.isReachable()) {
+      String name = nameAt(ProcessRole.SENTINEL, sentinel.address());
+      String title = "sentinel at " + sentinel.address();
+      if (sentinel.outcome() == Outcome.AT_MAXCLIENTS) {
         missing.add(
-            notServing(
-                ProcessRole.SENTINEL,
-                sentinel.address(),
-                "sentinel at " + sentinel.address() + " is not responding: " + sentinel.refusal()));
+            ProblemCode.PROBE_FAILED.of(
+                name, title + " has reached maxclients", SentinelReport.MAXCLIENTS_REMEDY));
+      } else if (!sentinel.isReachable()) {
+        String cause = title + " is not responding: " + sentinel.refusal();
+        missing.add(notServing(ProcessRole.SENTINEL, sentinel.address(), cause));
       } else if (sentinel.epoch() == 0) {
-        missing.add(
-            ProblemCode.NO_TOPOLOGY.of(
-                nameAt(ProcessRole.SENTINEL, sentinel.address()),
-                "sentinel at " + sentinel.address() + " has no topology yet"));
+        missing.add(ProblemCode.NO_TOPOLOGY.of(name, title + " has no topology yet"));
       }
     }
     // This keeps a rolling restart from stopping a process that could not start again.
@@ -239,16 +240,21 @@ public record ClusterView(
     missing.addAll(group().findings());
     missing.addAll(document().recovery().findings());
     boolean isServed = proxies.stream().anyMatch(ProxyView::serves);
-    if (shards.isEmpty() && inventory.shards() > 0 && isServed) {
+    // A sentinel at maxclients still has the topology, and takes part in failovers.
+    boolean lacksTopology =
+        shards.isEmpty()
+            && inventory.shards() > 0
+            && sentinels.stream().noneMatch(it -> it.outcome() == Outcome.AT_MAXCLIENTS);
+    if (lacksTopology && isServed) {
       missing.add(
           ProblemCode.NO_FAILOVER.of(
               Problem.CLUSTER, "all shards serve, but no sentinel answers, so none can fail over"));
-    } else if (shards.isEmpty() && inventory.shards() > 0) {
+    } else if (lacksTopology) {
       missing.add(
           ProblemCode.NO_TOPOLOGY.of(
               Problem.CLUSTER, "0 of " + inventory.shards() + " shards have a master"));
     }
-    shards.forEach(shard -> missing.addAll(shard.obstacles(inventory.replicas())));
+    shards.forEach(shard -> missing.addAll(obstacles(shard)));
     failedWrites.forEach(it -> missing.add(it.problem));
     missing.addAll(gaps());
     for (ProxyView proxy : proxies) {
@@ -261,6 +267,17 @@ public record ClusterView(
       }
     }
     return Problem.ordered(missing);
+  }
+
+  /** A reshard starts a new shard with only a master, and moves no slots until it has replicas. */
+  private List<Problem> obstacles(ShardView shard) {
+    String name = shard.name();
+    List<Problem> found = shard.obstacles(inventory.replicas());
+    boolean isNew =
+        shard.slots().isEmpty() && document().moves().stream().anyMatch(it -> it.to().equals(name));
+    return isNew && !found.isEmpty()
+        ? List.of(ProblemCode.REPLICA_SYNCING.of(name, "the reshard is creating " + name))
+        : found;
   }
 
   private Problem notServing(ProcessRole role, Address address, String cause) {

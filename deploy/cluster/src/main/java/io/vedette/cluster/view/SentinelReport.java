@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLException;
 
 /**
  * One sentinel's description of its cluster.
@@ -39,11 +40,12 @@ public record SentinelReport(
     ANSWERED,
     /** The sentinel has sent an error, or is of the wrong kind. */
     REFUSED,
+    AT_MAXCLIENTS,
     SILENT;
 
     /** Describes a failure. */
     public String text() {
-      return "not responding";
+      return this == AT_MAXCLIENTS ? "at maxclients" : "not responding";
     }
   }
 
@@ -55,6 +57,9 @@ public record SentinelReport(
           .thenComparingLong(it -> it.document.revision());
 
   static final int TIMEOUT_MS = 2000;
+
+  static final String MAXCLIENTS_REMEDY =
+      "close idle connections to the sentinel, or raise 'maxclients' in its file and restart it";
 
   /** Queries a sentinel. A connection failure is returned as a result, not thrown. */
   static SentinelReport ask(Address sentinel, ClientAccess access) {
@@ -70,6 +75,9 @@ public record SentinelReport(
       Reply settings = client.call("SENTINEL", "CONFIG", "GET", "shards", "replicas");
       return new SentinelReport(sentinel, Outcome.ANSWERED, "", document, settings.fields());
     } catch (IOException e) {
+      if (e.getCause() instanceof SSLException && rejectsInPlaintext(sentinel)) {
+        return atMaxClients(sentinel);
+      }
       String message = String.valueOf(e.getMessage());
       return ConnectionFailure.isUnresponsive(e)
           ? new SentinelReport(sentinel, Outcome.SILENT, message, EMPTY, Map.of())
@@ -77,7 +85,25 @@ public record SentinelReport(
     }
   }
 
+  /** A full TLS port sends its error before the handshake, which then fails. */
+  private static boolean rejectsInPlaintext(Address sentinel) {
+    try {
+      return ConnectionFailure.isAtMaxClients(
+          RespClient.callOnce(sentinel, TIMEOUT_MS, ClientAccess.OPEN, "PING").text());
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  private static SentinelReport atMaxClients(Address sentinel) {
+    String refusal = "it has reached maxclients; " + MAXCLIENTS_REMEDY;
+    return new SentinelReport(sentinel, Outcome.AT_MAXCLIENTS, refusal, EMPTY, Map.of());
+  }
+
   private static SentinelReport refused(Address sentinel, String error) {
+    if (ConnectionFailure.isAtMaxClients(error)) {
+      return atMaxClients(sentinel);
+    }
     String hint =
         error.contains("nknown subcommand")
             ? "this is a Redis sentinel, not a Vedette sentinel: "

@@ -85,6 +85,19 @@ class ClusterViewTest {
   }
 
   @Test
+  void sentinelsAtMaxclientsCanStillFailOver() {
+    ClusterInventory roster = new ClusterInventory(3, 0, List.of(), ClientAccess.OPEN);
+    var full =
+        new SentinelReport(SENTINEL, Outcome.AT_MAXCLIENTS, "", SentinelReport.EMPTY, Map.of());
+    assertThat(
+            new ClusterView(roster, List.of(full), List.of(), List.of(), List.of(SERVING))
+                .missing())
+        .singleElement()
+        .asString()
+        .contains("has reached maxclients");
+  }
+
+  @Test
   void aStartWaitsForALoadingStandbyButNotForAFencedSite() {
     assertThat(refusingAs(SiteRole.STANDBY).missing()).isEmpty();
     assertThat(refusingAs(SiteRole.SYNCING).missingForStart()).hasSize(1);
