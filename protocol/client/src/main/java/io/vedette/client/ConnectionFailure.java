@@ -1,6 +1,7 @@
 package io.vedette.client;
 
 import io.vedette.protocol.health.CertificateFailure;
+import io.vedette.protocol.resp.Refusal;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
@@ -10,15 +11,13 @@ import javax.net.ssl.SSLException;
 
 /** Explains a failed connection attempt to the operator. */
 public final class ConnectionFailure {
+  /** Redis's refusal of a connection at {@code maxclients}. It has no error code of its own. */
+  public static final Refusal MAX_CLIENTS = Refusal.error("max number of clients reached");
+
   private static final String OMIT_TLS = "omit --tls (for an import source, use redis://)";
   private static final String IF_PLAIN_PORT = "; if this is not a TLS port, " + OMIT_TLS;
 
   private ConnectionFailure() {}
-
-  /** Returns whether a server has sent Redis's error for {@code maxclients}, which has no code. */
-  public static boolean isAtMaxClients(String error) {
-    return error.equals("ERR max number of clients reached");
-  }
 
   /** Returns whether the server was unreachable or silent, as opposed to rejecting the client. */
   public static boolean isUnresponsive(IOException failure) {

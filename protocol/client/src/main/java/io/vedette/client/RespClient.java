@@ -1,6 +1,7 @@
 package io.vedette.client;
 
 import io.vedette.protocol.resp.CommandText;
+import io.vedette.protocol.resp.Refusal;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -137,7 +138,7 @@ public final class RespClient implements Closeable {
         return;
       }
       refusal = message;
-      if (ConnectionFailure.isAtMaxClients(message)) {
+      if (Refusal.parse(message).equals(ConnectionFailure.MAX_CLIENTS)) {
         // The server has closed the connection, so another login would hide the reason.
         break;
       }

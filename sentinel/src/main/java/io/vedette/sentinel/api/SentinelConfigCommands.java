@@ -63,23 +63,20 @@ final class SentinelConfigCommands {
     if (names.stream().allMatch(BackupQueries::isSetting)) {
       // Reply through the sentinel's queue, so that the reply includes a change that this client
       // has just made.
-      ViewReply.send(
-          control,
-          session,
-          (_, reply) -> ViewReply.write(control.backupConfig().get(names), reply));
+      ViewReply.sendValue(control, session, _ -> control.backupConfig().get(names));
       return;
     }
     if (!DatabaseSize.NAMES.containsAll(names)) {
       ask(session, args, session.wire::answer);
       return;
     }
-    ViewReply.send(
+    ViewReply.sendValue(
         control,
         session,
-        (views, reply) -> {
+        views -> {
           Map<String, String> values = SizeSettings.of(views);
           values.keySet().retainAll(names);
-          ViewReply.write(values, reply);
+          return values;
         });
   }
 
@@ -124,16 +121,16 @@ final class SentinelConfigCommands {
   }
 
   private void listOverrides(SentinelSession session) {
-    ViewReply.send(
+    ViewReply.sendValue(
         control,
         session,
-        (_, reply) -> {
+        _ -> {
           Map<String, String> overrides =
               SettingOverrides.list(control.storedSettings(), SentinelConfigCommands::isListed);
           if (control.isPasswordOverridden()) {
             overrides.put(SettingOverrides.PASSWORD, "(not shown)");
           }
-          ViewReply.write(overrides, reply);
+          return overrides;
         });
   }
 

@@ -11,6 +11,7 @@ import io.vedette.auth.acl.User;
 import io.vedette.auth.file.AclFile;
 import io.vedette.auth.login.LoginDirectives;
 import io.vedette.auth.login.LoginDirectives.PubSubDefault;
+import io.vedette.client.ConnectionFailure;
 import io.vedette.control.wire.SettingsReplication;
 import io.vedette.runtime.config.Directive;
 import io.vedette.transport.BindAddress;
@@ -191,7 +192,7 @@ public final class SentinelPort implements AutoCloseable {
   private void accept(SocketChannel channel) {
     if (context.clients().size() >= context.identity().maxClients()) {
       context.traffic().rejectedConnections++;
-      SentinelConnection.reject(channel, "ERR max number of clients reached");
+      SentinelConnection.reject(channel, ConnectionFailure.MAX_CLIENTS.reply());
       return;
     }
     if (isProtected

@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** SENTINEL and its subcommands. */
 final class SentinelSubcommands {
@@ -30,9 +32,7 @@ final class SentinelSubcommands {
   private static final List<String> UNSUPPORTED_SUBCOMMANDS =
       List.of("monitor", "remove", "set", "info-cache", "simulate-failure", "debug");
 
-  private interface MasterWriter {
-    void write(SentinelViews views, MasterView master, ReplyBuffer out);
-  }
+  private static final Refusal UNKNOWN_MASTER = Refusal.error("No such master with that name");
 
   private final ApiContext context;
   private final SentinelControl control;
@@ -43,17 +43,16 @@ final class SentinelSubcommands {
   }
 
   List<ApiCommand> all() {
-    ApiCommand.Handler replicas = ofMaster((_, it, out) -> ViewReply.write(it.replicas(), out));
     List<ApiCommand> all =
         new ArrayList<>(
             List.of(
                 sub("get-master-addr-by-name", this::getMasterAddress),
-                sub("masters", this::masters),
-                sub("master", ofMaster((_, master, out) -> ViewReply.write(master.state(), out))),
-                sub("replicas", replicas),
-                sub("slaves", replicas),
-                sub("sentinels", ofMaster((views, _, out) -> ViewReply.write(views.peers(), out))),
-                sub("ckquorum", ofMaster((views, _, out) -> views.quorum().writeTo(out))),
+                sub("masters", (s, _, _) -> view(s, SentinelViews::masters)),
+                sub("master", ofMaster((_, master) -> master.state())),
+                sub("replicas", ofMaster((_, master) -> master.replicas())),
+                sub("slaves", ofMaster((_, master) -> master.replicas())),
+                sub("sentinels", ofMaster((views, _) -> views.peers())),
+                sub("ckquorum", ofMaster((views, _) -> views.quorum())),
                 sub("events", this::events),
                 sub("failover", this::failover),
                 sub("reshard", this::reshard),
@@ -71,10 +70,12 @@ final class SentinelSubcommands {
                 sub("settings", (s, args, out) -> ViewReply.write(control.databaseSettings(), out)),
                 // No-ops: decisions are persisted before they are announced, and no scripts run.
                 sub("flushconfig", (s, args, out) -> out.ok()),
-                sub("problems", (s, _, _) -> ProblemsReply.send(control, s, control::problems)),
+                sub(
+                    "problems",
+                    (s, _, _) -> ViewReply.sendDiagnosis(control, s, control::problems)),
                 sub(
                     "survives",
-                    (s, _, _) -> ProblemsReply.send(control, s, control::faultTolerance)),
+                    (s, _, _) -> ViewReply.sendDiagnosis(control, s, control::faultTolerance)),
                 sub("pending-scripts", (s, args, out) -> out.array(0)),
                 sub("topology", this::topology),
                 sub("help", SentinelHelp::write)));
@@ -95,8 +96,8 @@ final class SentinelSubcommands {
         + " sentinels agree on";
   }
 
-  private void view(SentinelSession session, ViewReply.Writer writer) {
-    ViewReply.send(control, session, writer);
+  private void view(SentinelSession session, Function<SentinelViews, ?> value) {
+    ViewReply.sendValue(control, session, value);
   }
 
   private void getMasterAddress(SentinelSession session, String[] args, ReplyBuffer ignored) {
@@ -115,57 +116,34 @@ final class SentinelSubcommands {
             }));
   }
 
-  private void masters(SentinelSession session, String[] args, ReplyBuffer ignored) {
-    view(session, (views, out) -> ViewReply.write(views.masters(), out));
-  }
-
   /** Returns the handler of a subcommand that describes the master named by its argument. */
-  private ApiCommand.Handler ofMaster(MasterWriter writer) {
-    return (session, args, _) ->
-        ViewReply.send(
-            control,
-            session,
-            Optional.of(args[2]),
-            (views, out) ->
-                views
-                    .master(args[2])
-                    .ifPresentOrElse(
-                        master -> writer.write(views, master, out),
-                        () -> out.error(ViewReply.UNKNOWN_MASTER)));
+  private ApiCommand.Handler ofMaster(BiFunction<SentinelViews, MasterView, Object> describe) {
+    return (session, args, _) -> {
+      Function<SentinelViews, Object> value =
+          views ->
+              views.master(args[2]).map(it -> describe.apply(views, it)).orElse(UNKNOWN_MASTER);
+      control.snapshot(
+          Optional.of(args[2]),
+          ViewReply.defer(session, (views, out) -> ViewReply.write(value.apply(views), out)));
+    };
   }
 
   private void events(SentinelSession session, String[] args, ReplyBuffer out) {
-    List<HistoryEntry> entries = control.history();
-    out.array(entries.size());
-    for (HistoryEntry entry : entries) {
-      Map<String, Object> fields = entry.fields();
-      out.map(fields.size());
-      fields.forEach((name, value) -> {
-        out.bulk(name);
-        if (value instanceof Long number) {
-          out.integer(number);
-        } else {
-          out.bulk(value.toString());
-        }
-      });
-    }
+    ViewReply.write(control.history().stream().map(HistoryEntry::fields).toList(), out);
   }
 
-  private void failover(SentinelSession session, String[] args, ReplyBuffer out) {
+  private void failover(SentinelSession session, String[] args, ReplyBuffer ignored) {
+    control.failover(args[2], ViewReply.defer(session, SentinelSubcommands::writeFailoverResult));
+  }
 
-    session.defer();
-    control.failover(
-        args[2],
-        answer ->
-            session.wire.answer(
-                reply(
-                    switch (answer) {
-                      case STARTED -> "+OK";
-                      case IN_PROGRESS -> "-INPROG Failover already in progress";
-                      case NO_GOOD_REPLICA -> "-NOGOODSLAVE No suitable replica to promote";
-                      case NO_QUORUM -> "-NOQUORUM No majority of the voting sentinels is running";
-                      case UNKNOWN_SHARD -> "-" + ViewReply.UNKNOWN_MASTER;
-                    })));
+  private static void writeFailoverResult(FailoverResult result, ReplyBuffer out) {
+    switch (result) {
+      case STARTED -> out.ok();
+      case IN_PROGRESS -> out.error("INPROG Failover already in progress");
+      case NO_GOOD_REPLICA -> out.error("NOGOODSLAVE No suitable replica to promote");
+      case NO_QUORUM -> out.error("NOQUORUM No majority of the voting sentinels is running");
+      case UNKNOWN_SHARD -> out.error(UNKNOWN_MASTER);
+    }
   }
 
   private void reshard(SentinelSession session, String[] args, ReplyBuffer out) {
@@ -253,9 +231,7 @@ final class SentinelSubcommands {
 
   /** Returns the callback that replies with an error, or with OK if there is none. */
   private static Consumer<Optional<Refusal>> deferReply(SentinelSession session) {
-    session.defer();
-    return refusal ->
-        session.wire.answer(reply(refusal.map(reason -> "-" + reason.reply()).orElse("+OK")));
+    return ViewReply.defer(session, (refusal, out) -> refusal.ifPresentOrElse(out::error, out::ok));
   }
 
   private void leave(SentinelSession session, String[] args, ReplyBuffer out) {
@@ -312,28 +288,19 @@ final class SentinelSubcommands {
     out.ok();
   }
 
-  private void stay(SentinelSession session, String[] args, ReplyBuffer out) {
-    session.defer();
-    control.query(
-        SentinelViews::leaving,
-        leaving -> {
-          boolean isLeaving = leaving.incarnations().containsKey(args[2]);
-          if (isLeaving) {
-            String without = leaving.without(args[2]).toString();
+  private void stay(SentinelSession session, String[] args, ReplyBuffer ignored) {
+    ViewReply.send(
+        control,
+        session,
+        (views, out) -> {
+          if (views.leaving().incarnations().containsKey(args[2])) {
+            String without = views.leaving().without(args[2]).toString();
             control.broadcastSetting(LeavingNodes.SETTING, without);
+            out.ok();
+          } else {
+            out.error("ERR " + args[2] + " is not leaving");
           }
-          session.wire.answer(reply(isLeaving ? "+OK" : "-ERR " + args[2] + " is not leaving"));
         });
-  }
-
-  private static byte[] reply(String line) {
-    ReplyBuffer out = new ReplyBuffer();
-    if (line.charAt(0) == '+') {
-      out.simple(line.substring(1));
-    } else {
-      out.error(line.substring(1));
-    }
-    return out.toByteArray();
   }
 
   /**
@@ -346,14 +313,7 @@ final class SentinelSubcommands {
       out.error("ERR value is not an integer or out of range");
       return;
     }
-    view(
-        session,
-        (views, reply) -> {
-          reply.array(3);
-          reply.integer(isDown(views, args[2], args[3]) ? 1 : 0);
-          reply.bulk("*");
-          reply.integer(0);
-        });
+    view(session, views -> List.of(isDown(views, args[2], args[3]), "*", 0));
   }
 
   private static boolean isDown(SentinelViews views, String host, String port) {
@@ -373,14 +333,14 @@ final class SentinelSubcommands {
   private void reset(SentinelSession session, String[] args, ReplyBuffer ignored) {
     view(
         session,
-        (views, out) -> {
+        views -> {
           List<String> chosen =
               views.masters().stream()
                   .map(fields -> fields.get("name"))
                   .filter(name -> Subscribers.matches(args[2], name))
                   .toList();
           control.reconnect(chosen);
-          out.integer(chosen.size());
+          return chosen.size();
         });
   }
 
@@ -391,10 +351,10 @@ final class SentinelSubcommands {
     }
     view(
         session,
-        (views, reply) -> {
+        views -> {
           Map<String, String> settings = new TreeMap<>(context.identity().settings());
           settings.put(DatabaseSize.REPLICAS, Integer.toString(views.replicas()));
-          ViewReply.write(matching(settings, args), reply);
+          return matching(settings, args);
         });
   }
 
@@ -417,6 +377,6 @@ final class SentinelSubcommands {
             context.identity().control(),
             control.backupConfig().warnings(),
             context.clockMs().getAsLong());
-    view(session, (views, out) -> ViewReply.write(reply.describe(views), out));
+    view(session, reply::describe);
   }
 }

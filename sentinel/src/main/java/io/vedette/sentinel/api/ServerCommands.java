@@ -55,16 +55,8 @@ final class ServerCommands {
   }
 
   private void role(SentinelSession session, String[] args, ReplyBuffer out) {
-    ViewReply.send(
-        context.control(),
-        session,
-        (views, reply) -> {
-          var masters = views.masters();
-          reply.array(2);
-          reply.bulk("sentinel");
-          reply.array(masters.size());
-          masters.forEach(master -> reply.bulk(master.get("name")));
-        });
+    ViewReply.sendValue(
+        context.control(), session, views -> List.of("sentinel", views.byName().keySet()));
   }
 
   private void shutdown(SentinelSession session, String[] args, ReplyBuffer out) {

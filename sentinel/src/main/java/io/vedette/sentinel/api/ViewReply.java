@@ -1,38 +1,61 @@
 package io.vedette.sentinel.api;
 
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.runtime.json.Document;
 import io.vedette.runtime.json.DocumentField;
+import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Builds a reply from a snapshot of the sentinel's state. */
 public final class ViewReply {
-  static final String UNKNOWN_MASTER = "ERR No such master with that name";
+  private static final Logger LOG = LoggerFactory.getLogger("Sentinel");
 
   private ViewReply() {}
 
-  /** Writes a reply from the newest state. */
-  @FunctionalInterface
-  interface Writer {
-    void write(SentinelViews views, ReplyBuffer out);
-  }
-
   /** Defers the client's reply, and sends it when a snapshot is available. */
-  static void send(SentinelControl control, SentinelSession session, Writer writer) {
-    send(control, session, Optional.empty(), writer);
+  static void send(
+      SentinelControl control,
+      SentinelSession session,
+      BiConsumer<SentinelViews, ReplyBuffer> writer) {
+    control.snapshot(Optional.empty(), defer(session, writer));
   }
 
-  /** Sends a reply from a snapshot that is limited to one master, if a name is given. */
-  static void send(
-      SentinelControl control, SentinelSession session, Optional<String> master, Writer writer) {
-    control.snapshot(master, defer(session, writer::write));
+  /** Like {@link #send}, for a value that {@link #write} accepts. */
+  static void sendValue(
+      SentinelControl control, SentinelSession session, Function<SentinelViews, ?> value) {
+    send(control, session, (views, out) -> write(value.apply(views), out));
+  }
+
+  /** Like {@link #sendValue}, for a value that needs queries to other processes. */
+  static <T> void sendDiagnosis(
+      SentinelControl control,
+      SentinelSession session,
+      Function<SentinelViews, CompletableFuture<T>> diagnose) {
+    Consumer<Object> reply = defer(session, ViewReply::write);
+    CompletableFuture<SentinelViews> snapshot = new CompletableFuture<>();
+    snapshot
+        .thenCompose(diagnose)
+        .<Object>thenApply(it -> it)
+        .exceptionally(ViewReply::logFailure)
+        .thenAccept(reply);
+    control.snapshot(Optional.empty(), snapshot::complete);
+  }
+
+  private static Refusal logFailure(Throwable failure) {
+    LOG.warn("Cannot diagnose the cluster", failure);
+    return Refusal.error("cannot diagnose the cluster; see the sentinel's log");
   }
 
   /** Defers the client's reply, and returns the callback that writes and sends it. */
@@ -57,6 +80,8 @@ public final class ViewReply {
         out.array(items.size());
         items.forEach(item -> write(item, out));
       }
+      case Refusal refusal -> out.error(refusal);
+      case QuorumCheck check -> check.writeTo(out);
       case Boolean isSet -> out.integer(isSet ? 1 : 0);
       case Number number -> out.integer(number.longValue());
       case FeatureLevel level -> out.integer(level.number());

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,27 +54,25 @@ public final class ClusterDiagnosis {
     diagnosis.problems.addAll(views.zones().risks());
     diagnosis.checkBackupsAndSite(backups, site);
     List<Problem> all = diagnosis.problems;
-    return causes(views)
-        .link(
-            all.stream()
-                .filter(it -> all.stream().noneMatch(other -> other.explains(it)))
-                .toList());
+    Predicate<Problem> isRedundant = it -> all.stream().anyMatch(other -> other.explains(it));
+    return causes(views).link(all.stream().filter(isRedundant.negate()).toList());
   }
 
   private static ProblemCauses causes(SentinelViews views) {
-    Stream<String> voters =
-        views.group().voters().stream().flatMap(it -> Stream.of(it.name(), it.toString()));
     return new ProblemCauses(
         views.topology().shards().stream()
             .collect(
                 Collectors.toMap(
                     Shard::name, it -> it.copies().stream().map(CopyLocation::node).toList())),
-        Stream.concat(voters, names(views, Role.SENTINEL)).toList(),
-        names(views, Role.PROXY).toList());
+        names(views, Role.SENTINEL),
+        names(views, Role.PROXY));
   }
 
-  private static Stream<String> names(SentinelViews views, Role role) {
-    return views.processes().stream().filter(it -> it.role() == role).map(ProcessView::name);
+  private static List<String> names(SentinelViews views, Role role) {
+    return views.processes().stream()
+        .filter(it -> it.role() == role)
+        .map(ProcessView::name)
+        .toList();
   }
 
   /** Returns the problems of this sentinel that the other sentinels cannot observe. */

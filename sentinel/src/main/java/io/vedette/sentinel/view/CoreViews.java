@@ -49,40 +49,16 @@ import java.util.stream.Stream;
 /**
  * Derives {@link SentinelViews} from the live state of a sentinel core. Valid until its next input.
  */
-public final class CoreViews {
-  private final SentinelConfig config;
-  private final VoteLedger ledger;
-  private final HealthMonitor monitor;
-  private final Tilt tilt;
-  private final String diskStall;
-  private final Optional<Leader> leader;
-  private final ReplicaResyncTracker resyncTracker;
-  private final Reconciler reconciler;
-  private final long nowMs;
-  private final StateMaps maps;
-
-  public CoreViews(
-      SentinelConfig config,
-      VoteLedger ledger,
-      HealthMonitor monitor,
-      Tilt tilt,
-      String diskStall,
-      Optional<Leader> leader,
-      ReplicaResyncTracker resyncTracker,
-      Reconciler reconciler,
-      long nowMs) {
-    this.config = config;
-    this.ledger = ledger;
-    this.monitor = monitor;
-    this.tilt = tilt;
-    this.diskStall = diskStall;
-    this.leader = leader;
-    this.resyncTracker = resyncTracker;
-    this.reconciler = reconciler;
-    this.nowMs = nowMs;
-    this.maps = new StateMaps(config, monitor.electorate().quorum(), nowMs);
-  }
-
+public record CoreViews(
+    SentinelConfig config,
+    VoteLedger ledger,
+    HealthMonitor monitor,
+    Tilt tilt,
+    String diskStall,
+    Optional<Leader> leader,
+    ReplicaResyncTracker resyncTracker,
+    Reconciler reconciler,
+    long nowMs) {
   /** Takes a snapshot with all masters. */
   public SentinelViews snapshot() {
     Stream<String> shards = topology().shards().stream().map(Shard::name);
@@ -116,6 +92,10 @@ public final class CoreViews {
         List.copyOf(monitor.members().membership()));
   }
 
+  private StateMaps maps() {
+    return new StateMaps(config, monitor.electorate().quorum(), nowMs);
+  }
+
   private Topology topology() {
     return ledger.committed();
   }
@@ -144,17 +124,20 @@ public final class CoreViews {
         .address()
         .map(address ->
             new MasterView(
-                maps.proxy(address, proxy, knownPeers()),
-                proxy.replicas(nowMs).stream().map(it -> maps.proxyReplica(it, address)).toList()));
+                maps().proxy(address, proxy, knownPeers()),
+                proxy.replicas(nowMs).stream()
+                    .map(it -> maps().proxyReplica(it, address))
+                    .toList()));
   }
 
   private SequencedMap<String, String> describe(Shard shard) {
-    return maps.master(
-        shard,
-        monitor.copy(shard.name(), shard.master()),
-        monitor.downQuorum().sinceMs(shard),
-        failoverState(shard.name()),
-        knownPeers());
+    return maps()
+        .master(
+            shard,
+            monitor.copy(shard.name(), shard.master()),
+            monitor.downQuorum().sinceMs(shard),
+            failoverState(shard.name()),
+            knownPeers());
   }
 
   private Optional<FailoverPhase> failoverState(String shard) {
@@ -185,7 +168,7 @@ public final class CoreViews {
     for (CopyLocation copy : shard.replicas()) {
       Optional<CopyFailureDetector> seen = monitor.copy(shard.name(), copy.node());
       if (seen.map(CopyFailureDetector::isAnnounced).orElse(true)) {
-        replicas.add(maps.replica(shard, copy, seen));
+        replicas.add(maps().replica(shard, copy, seen));
       }
     }
     return replicas;
@@ -211,7 +194,7 @@ public final class CoreViews {
     List<DownVotes> all = monitor.peers().stream().flatMap(p -> p.last().stream()).toList();
     List<SequencedMap<String, String>> sentinels = new ArrayList<>();
     for (PeerObservation peer : monitor.peers()) {
-      peer.last().ifPresent(last -> sentinels.add(maps.sentinel(peer, last, all)));
+      peer.last().ifPresent(last -> sentinels.add(maps().sentinel(peer, last, all)));
     }
     return sentinels;
   }

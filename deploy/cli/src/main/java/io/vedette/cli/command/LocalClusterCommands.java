@@ -183,7 +183,7 @@ public final class LocalClusterCommands {
       printDashboard(state);
       System.out.println();
       ClusterView view = ClusterView.look(state.inventory());
-      System.out.print(StatusReport.text(ClusterStatus.of(view)));
+      System.out.print(StatusReport.text(StatusSnapshot.of(view)));
       placement.ifPresent(wanted -> warnIfDifferent(wanted, view));
       return 0;
     }
@@ -331,7 +331,7 @@ public final class LocalClusterCommands {
         try {
           ClusterView view = cluster.survey().viewWithHttpPorts();
           if (view.obstacles().isEmpty() || System.nanoTime() - deadlineNs >= 0) {
-            ClusterStatus status = ClusterStatus.of(view);
+            StatusSnapshot status = StatusSnapshot.of(view);
             System.out.println(
                 json
                     ? Json.write(StatusJson.of(status))

@@ -90,7 +90,7 @@ public record StatusJson(
       List<Standby> standbys)
       implements Document {}
 
-  static StatusJson of(ClusterStatus status) {
+  static StatusJson of(StatusSnapshot status) {
     ClusterView view = status.view();
     ClusterDocument document = view.document();
     SiteStatus site = status.site();

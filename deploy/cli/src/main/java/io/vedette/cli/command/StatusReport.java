@@ -33,7 +33,7 @@ final class StatusReport {
 
   private StatusReport() {}
 
-  static String text(ClusterStatus status) {
+  static String text(StatusSnapshot status) {
     ClusterView view = status.view();
     List<String> sections = new ArrayList<>(List.of(overview(status), shards(view)));
     if (!view.document().moves().isEmpty()) {
@@ -49,7 +49,7 @@ final class StatusReport {
     return String.join("\n", sections) + verdict(status.problems(), status.obstacles());
   }
 
-  private static String overview(ClusterStatus status) {
+  private static String overview(StatusSnapshot status) {
     ClusterView view = status.view();
     StringBuilder out = new StringBuilder();
     BiConsumer<String, String> line =

@@ -1,8 +1,6 @@
 package io.vedette.cluster.view;
 
-import io.vedette.client.Address;
 import io.vedette.client.Reply;
-import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
@@ -17,7 +15,6 @@ import java.util.function.Consumer;
  */
 public record NodeHandover(ClusterInventory inventory, Timeout timeout, Consumer<String> progress) {
   private static final int POLL_MS = 50;
-  private static final int TIMEOUT_MS = 2_000;
 
   /** Longer than a sentinel's handover timeout. */
   private static final int RESEND_INTERVAL_MS = 3_000;
@@ -80,18 +77,15 @@ public record NodeHandover(ClusterInventory inventory, Timeout timeout, Consumer
    * repeats them.
    */
   private void ask(List<String> shards) {
-    for (Address address : inventory.sentinels()) {
-      try (RespClient sentinel = RespClient.connect(address, TIMEOUT_MS, inventory.access())) {
-        for (String shard : shards) {
-          if (sentinel.call("SENTINEL", "FAILOVER", shard)
-              instanceof Reply.Failure(String message)) {
-            progress.accept("waiting to hand over " + shard + ": " + message);
-          }
+    SentinelCaller sentinels = new SentinelCaller(inventory.sentinels(), inventory.access());
+    try {
+      for (String shard : shards) {
+        if (sentinels.callInTurn("SENTINEL", "FAILOVER", shard) instanceof Reply.Failure failure) {
+          progress.accept("waiting to hand over " + shard + ": " + failure.message());
         }
-        return;
-      } catch (IOException e) {
-        progress.accept("cannot request the handover at " + address + ": " + e.getMessage());
       }
+    } catch (IOException e) {
+      progress.accept("cannot request the handover: " + e.getMessage());
     }
   }
 }

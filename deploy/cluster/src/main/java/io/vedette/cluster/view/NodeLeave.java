@@ -74,9 +74,7 @@ public final class NodeLeave {
 
   /** Cancels the removal. The node keeps its remaining copies. */
   public void cancel(String node) {
-    if (sentinels.request("SENTINEL", "STAY", node) instanceof Reply.Failure failure) {
-      throw new ClusterException(failure.refusal().reason());
-    }
+    SentinelCaller.check(sentinels.request("SENTINEL", "STAY", node));
   }
 
   /** Waits until the node has no copies and its process has exited. */

@@ -67,19 +67,17 @@ public final class ProblemClient {
   }
 
   private static ProblemCauses causes(ClusterView view) {
-    Stream<String> voters =
-        view.group().voters().stream().flatMap(it -> Stream.of(it.name(), it.toString()));
     return new ProblemCauses(
         view.document().shards().stream()
             .collect(
                 Collectors.toMap(
                     ShardEntry::name, it -> it.copies().map(CopyEntry::node).toList())),
-        Stream.concat(voters, names(view, ProcessRole.SENTINEL)).toList(),
-        names(view, ProcessRole.PROXY).toList());
+        names(view, ProcessRole.SENTINEL),
+        names(view, ProcessRole.PROXY));
   }
 
-  private static Stream<String> names(ClusterView view, ProcessRole role) {
-    return view.inventory().members(role).stream().map(Entry::name);
+  private static List<String> names(ClusterView view, ProcessRole role) {
+    return view.inventory().members(role).stream().map(Entry::name).toList();
   }
 
   /**

@@ -30,14 +30,8 @@ public record ProxyLeave(ClusterInventory inventory, String name) {
             RespClient.connect(sentinel.address(), SentinelReport.TIMEOUT_MS, inventory.access())) {
           client.require("SENTINEL", "LEAVE", name);
         } catch (IOException e) {
-          throw new ClusterException(
-              "the sentinel at "
-                  + sentinel.address()
-                  + " still lists "
-                  + name
-                  + ": "
-                  + e.getMessage(),
-              e);
+          String title = "the sentinel at " + sentinel.address();
+          throw new ClusterException(title + " still lists " + name + ": " + e.getMessage(), e);
         }
       }
     }

@@ -2,13 +2,11 @@ package io.vedette.cluster.view;
 
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
-import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Parallel;
 import io.vedette.cluster.PollSleep;
 import io.vedette.protocol.health.RecoveryView;
 import io.vedette.runtime.MonotonicClock;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +21,6 @@ import java.util.stream.Stream;
  */
 public record RecoveryClient(
     ClusterInventory inventory, Duration timeout, Consumer<String> progress) {
-  private static final int TIMEOUT_MS = 2_000;
   private static final int POLL_MS = 100;
 
   /** A sentinel drops a request after ten seconds. */
@@ -116,11 +113,6 @@ public record RecoveryClient(
   }
 
   private Reply call(Address sentinel, String... command) {
-    try {
-      return RespClient.callOnce(sentinel, TIMEOUT_MS, inventory.access(), command);
-    } catch (IOException e) {
-      throw new ClusterException(
-          "cannot reach the sentinel at " + sentinel + ": " + e.getMessage(), e);
-    }
+    return new SentinelCaller(List.of(sentinel), inventory.access()).call(command);
   }
 }

@@ -144,7 +144,7 @@ public final class ReshardClient {
   }
 
   private void submit(String... command) {
-    check(request(command));
+    SentinelCaller.check(request(command));
   }
 
   /** Sends a request, and repeats it while the sentinel is not ready for it. */
@@ -180,7 +180,7 @@ public final class ReshardClient {
         return Optional.of(failure.refusal());
       }
       if (!isRepeat) {
-        check(reply);
+        SentinelCaller.check(reply);
       } else if (reply instanceof Reply.Failure failure) {
         // A refusal can mean that the earlier request has just taken effect.
         lastRefusal = ": " + failure.refusal().reason();
@@ -214,17 +214,11 @@ public final class ReshardClient {
   }
 
   public void cancel() {
-    check(order("CANCEL"));
+    SentinelCaller.check(order("CANCEL"));
   }
 
   private Reply order(String what) {
     return request("SENTINEL", "RESHARD", what);
-  }
-
-  private static void check(Reply reply) {
-    if (reply instanceof Reply.Failure failure) {
-      throw new ClusterException(failure.refusal().reason());
-    }
   }
 
   /**

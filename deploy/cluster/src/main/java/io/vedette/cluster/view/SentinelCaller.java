@@ -94,6 +94,13 @@ public final class SentinelCaller {
     }
   }
 
+  /** Throws the reason of an error reply. */
+  static void check(Reply reply) {
+    if (reply instanceof Reply.Failure failure) {
+      throw new ClusterException(failure.refusal().reason());
+    }
+  }
+
   /** Sends a command that is safe to repeat, and returns the first reply. */
   Reply call(String... command) {
     long startMs = nowMs();

@@ -10,6 +10,7 @@ import io.vedette.cluster.NoSentinelReachableException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory.Condition;
 import io.vedette.cluster.view.ClusterInventory.Entry;
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.status.ClusterDocument;
 import io.vedette.protocol.status.ClusterDocument.CopyEntry;
 import io.vedette.protocol.status.ClusterDocument.ProcessEntry;
@@ -88,11 +89,15 @@ public record SentinelReport(
   /** A full TLS port sends its error before the handshake, which then fails. */
   private static boolean rejectsInPlaintext(Address sentinel) {
     try {
-      return ConnectionFailure.isAtMaxClients(
+      return isAtMaxClients(
           RespClient.callOnce(sentinel, TIMEOUT_MS, ClientAccess.OPEN, "PING").text());
     } catch (IOException _) {
       return false;
     }
+  }
+
+  private static boolean isAtMaxClients(String error) {
+    return Refusal.parse(error).equals(ConnectionFailure.MAX_CLIENTS);
   }
 
   private static SentinelReport atMaxClients(Address sentinel) {
@@ -101,7 +106,7 @@ public record SentinelReport(
   }
 
   private static SentinelReport refused(Address sentinel, String error) {
-    if (ConnectionFailure.isAtMaxClients(error)) {
+    if (isAtMaxClients(error)) {
       return atMaxClients(sentinel);
     }
     String hint =

@@ -1,6 +1,5 @@
 package io.vedette.cluster.view;
 
-import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
@@ -27,7 +26,6 @@ public final class SiteClient {
 
   private final SentinelCaller sentinels;
 
-  /** Creates a client that waits for stalled sentinels. */
   public SiteClient(ClusterInventory inventory) {
     this.sentinels = new SentinelCaller(inventory, Timeout.whileProgressing(), _ -> {});
   }
@@ -46,9 +44,7 @@ public final class SiteClient {
 
   /** Sends a request once, and throws a {@link ClusterException} if the sentinel refuses it. */
   public void submit(SiteRequest request) {
-    if (sentinels.request(command(request)) instanceof Reply.Failure(String message)) {
-      throw new ClusterException(message.substring(message.indexOf(' ') + 1));
-    }
+    SentinelCaller.check(sentinels.request(command(request)));
   }
 
   private static String[] command(SiteRequest request) {

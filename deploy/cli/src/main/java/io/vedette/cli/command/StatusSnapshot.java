@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param overrides the stored values of CONFIG SET; none if the user may not list them
  * @param obstacles the reasons why the cluster is not ready
  */
-record ClusterStatus(
+record StatusSnapshot(
     ClusterView view,
     SiteStatus site,
     BackupStatus backups,
@@ -27,7 +27,7 @@ record ClusterStatus(
     List<Problem> problems) {
 
   /** Completes a view with further queries to its sentinels. Blocking. */
-  static ClusterStatus of(ClusterView view) {
+  static StatusSnapshot of(ClusterView view) {
     List<String> infos =
         view.askSentinels("INFO", "sentinel").stream()
             .filter(it -> !it.isError())
@@ -51,7 +51,7 @@ record ClusterStatus(
         .forEach((name, it) -> overrides.put(name, it.text()));
     // A URL can contain credentials.
     overrides.replace("backup-destination", "(not shown)");
-    return new ClusterStatus(
+    return new StatusSnapshot(
         view,
         site,
         backups,
