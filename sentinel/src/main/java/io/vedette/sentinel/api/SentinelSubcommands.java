@@ -5,16 +5,15 @@ import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.DatabaseSize;
-import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SiteRequest;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.failover.UpgradeStep;
 import io.vedette.sentinel.history.HistoryEntry;
-import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.placement.Resharding;
 import io.vedette.sentinel.view.ProcessView;
 import io.vedette.sentinel.view.SentinelViews;
+import io.vedette.sentinel.view.SentinelViews.MasterView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -22,9 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** SENTINEL and its subcommands. */
 final class SentinelSubcommands {
@@ -32,6 +31,8 @@ final class SentinelSubcommands {
   /** Redis subcommands that do not apply, because the topology is decided by consensus. */
   private static final List<String> UNSUPPORTED_SUBCOMMANDS =
       List.of("monitor", "remove", "set", "info-cache", "simulate-failure", "debug");
+
+  private static final Refusal UNKNOWN_MASTER = Refusal.error("No such master with that name");
 
   private final ApiContext context;
   private final SentinelControl control;
@@ -46,12 +47,12 @@ final class SentinelSubcommands {
         new ArrayList<>(
             List.of(
                 sub("get-master-addr-by-name", this::getMasterAddress),
-                sub("masters", this::masters),
-                sub("master", ofMaster(SentinelViews::master, ViewReply::state)),
-                sub("replicas", ofMaster(SentinelViews::replicas, ViewReply::states)),
-                sub("slaves", ofMaster(SentinelViews::replicas, ViewReply::states)),
-                sub("sentinels", ofMaster(SentinelViews::sentinels, ViewReply::states)),
-                sub("ckquorum", ofMaster(SentinelViews::checkQuorum, QuorumCheck::writeTo)),
+                sub("masters", (s, _, _) -> view(s, SentinelViews::masters)),
+                sub("master", ofMaster((_, master) -> master.state())),
+                sub("replicas", ofMaster((_, master) -> master.replicas())),
+                sub("slaves", ofMaster((_, master) -> master.replicas())),
+                sub("sentinels", ofMaster((views, _) -> views.peers())),
+                sub("ckquorum", ofMaster((views, _) -> views.quorum())),
                 sub("events", this::events),
                 sub("failover", this::failover),
                 sub("reshard", this::reshard),
@@ -66,13 +67,15 @@ final class SentinelSubcommands {
                 sub("reset", this::reset),
                 sub("myid", (s, args, out) -> out.bulk(context.identity().id())),
                 sub("config", this::config),
-                sub("settings", (s, args, out) -> ViewReply.state(control.databaseSettings(), out)),
+                sub("settings", (s, args, out) -> ViewReply.write(control.databaseSettings(), out)),
                 // No-ops: decisions are persisted before they are announced, and no scripts run.
                 sub("flushconfig", (s, args, out) -> out.ok()),
-                sub("problems", this::problems),
+                sub(
+                    "problems",
+                    (s, _, _) -> ViewReply.sendDiagnosis(control, s, control::problems)),
                 sub(
                     "survives",
-                    (session, _, _) -> ProblemsReply.sendFaultTolerance(control, session)),
+                    (s, _, _) -> ViewReply.sendDiagnosis(control, s, control::faultTolerance)),
                 sub("pending-scripts", (s, args, out) -> out.array(0)),
                 sub("topology", this::topology),
                 sub("help", SentinelHelp::write)));
@@ -93,12 +96,8 @@ final class SentinelSubcommands {
         + " sentinels agree on";
   }
 
-  private void view(SentinelSession session, ViewReply.Writer writer) {
-    ViewReply.send(control, session, writer);
-  }
-
-  private void view(SentinelSession session, String master, ViewReply.Writer writer) {
-    ViewReply.send(control, session, Optional.of(master), writer);
+  private void view(SentinelSession session, Function<SentinelViews, ?> value) {
+    ViewReply.sendValue(control, session, value);
   }
 
   private void getMasterAddress(SentinelSession session, String[] args, ReplyBuffer ignored) {
@@ -117,56 +116,34 @@ final class SentinelSubcommands {
             }));
   }
 
-  private void masters(SentinelSession session, String[] args, ReplyBuffer ignored) {
-    view(session, (views, out) -> ViewReply.states(views.masters(), out));
-  }
-
   /** Returns the handler of a subcommand that describes the master named by its argument. */
-  private <T> ApiCommand.Handler ofMaster(
-      BiFunction<SentinelViews, String, Optional<T>> find, BiConsumer<T, ReplyBuffer> write) {
-    return (session, args, _) ->
-        view(
-            session,
-            args[2],
-            (views, out) ->
-                find.apply(views, args[2])
-                    .ifPresentOrElse(
-                        found -> write.accept(found, out),
-                        () -> out.error(ViewReply.UNKNOWN_MASTER)));
+  private ApiCommand.Handler ofMaster(BiFunction<SentinelViews, MasterView, Object> describe) {
+    return (session, args, _) -> {
+      Function<SentinelViews, Object> value =
+          views ->
+              views.master(args[2]).map(it -> describe.apply(views, it)).orElse(UNKNOWN_MASTER);
+      control.snapshot(
+          Optional.of(args[2]),
+          ViewReply.defer(session, (views, out) -> ViewReply.write(value.apply(views), out)));
+    };
   }
 
   private void events(SentinelSession session, String[] args, ReplyBuffer out) {
-    List<HistoryEntry> entries = control.history();
-    out.array(entries.size());
-    for (HistoryEntry entry : entries) {
-      Map<String, Object> fields = entry.fields();
-      out.map(fields.size());
-      fields.forEach((name, value) -> {
-        out.bulk(name);
-        if (value instanceof Long number) {
-          out.integer(number);
-        } else {
-          out.bulk(value.toString());
-        }
-      });
-    }
+    ViewReply.write(control.history().stream().map(HistoryEntry::fields).toList(), out);
   }
 
-  private void failover(SentinelSession session, String[] args, ReplyBuffer out) {
+  private void failover(SentinelSession session, String[] args, ReplyBuffer ignored) {
+    control.failover(args[2], ViewReply.defer(session, SentinelSubcommands::writeFailoverResult));
+  }
 
-    session.defer();
-    control.failover(
-        args[2],
-        answer ->
-            session.wire.answer(
-                reply(
-                    switch (answer) {
-                      case STARTED -> "+OK";
-                      case IN_PROGRESS -> "-INPROG Failover already in progress";
-                      case NO_GOOD_REPLICA -> "-NOGOODSLAVE No suitable replica to promote";
-                      case NO_QUORUM -> "-NOQUORUM No majority of the voting sentinels is running";
-                      case UNKNOWN_SHARD -> "-" + ViewReply.UNKNOWN_MASTER;
-                    })));
+  private static void writeFailoverResult(FailoverResult result, ReplyBuffer out) {
+    switch (result) {
+      case STARTED -> out.ok();
+      case IN_PROGRESS -> out.error("INPROG Failover already in progress");
+      case NO_GOOD_REPLICA -> out.error("NOGOODSLAVE No suitable replica to promote");
+      case NO_QUORUM -> out.error("NOQUORUM No majority of the voting sentinels is running");
+      case UNKNOWN_SHARD -> out.error(UNKNOWN_MASTER);
+    }
   }
 
   private void reshard(SentinelSession session, String[] args, ReplyBuffer out) {
@@ -254,9 +231,7 @@ final class SentinelSubcommands {
 
   /** Returns the callback that replies with an error, or with OK if there is none. */
   private static Consumer<Optional<Refusal>> deferReply(SentinelSession session) {
-    session.defer();
-    return refusal ->
-        session.wire.answer(reply(refusal.map(reason -> "-" + reason.reply()).orElse("+OK")));
+    return ViewReply.defer(session, (refusal, out) -> refusal.ifPresentOrElse(out::error, out::ok));
   }
 
   private void leave(SentinelSession session, String[] args, ReplyBuffer out) {
@@ -313,28 +288,19 @@ final class SentinelSubcommands {
     out.ok();
   }
 
-  private void stay(SentinelSession session, String[] args, ReplyBuffer out) {
-    session.defer();
-    control.query(
-        SentinelViews::leaving,
-        leaving -> {
-          boolean isLeaving = leaving.incarnations().containsKey(args[2]);
-          if (isLeaving) {
-            String without = leaving.without(args[2]).toString();
+  private void stay(SentinelSession session, String[] args, ReplyBuffer ignored) {
+    ViewReply.send(
+        control,
+        session,
+        (views, out) -> {
+          if (views.leaving().incarnations().containsKey(args[2])) {
+            String without = views.leaving().without(args[2]).toString();
             control.broadcastSetting(LeavingNodes.SETTING, without);
+            out.ok();
+          } else {
+            out.error("ERR " + args[2] + " is not leaving");
           }
-          session.wire.answer(reply(isLeaving ? "+OK" : "-ERR " + args[2] + " is not leaving"));
         });
-  }
-
-  private static byte[] reply(String line) {
-    ReplyBuffer out = new ReplyBuffer();
-    if (line.charAt(0) == '+') {
-      out.simple(line.substring(1));
-    } else {
-      out.error(line.substring(1));
-    }
-    return out.toByteArray();
   }
 
   /**
@@ -347,14 +313,7 @@ final class SentinelSubcommands {
       out.error("ERR value is not an integer or out of range");
       return;
     }
-    view(
-        session,
-        (views, reply) -> {
-          reply.array(3);
-          reply.integer(isDown(views, args[2], args[3]) ? 1 : 0);
-          reply.bulk("*");
-          reply.integer(0);
-        });
+    view(session, views -> List.of(isDown(views, args[2], args[3]), "*", 0));
   }
 
   private static boolean isDown(SentinelViews views, String host, String port) {
@@ -374,14 +333,14 @@ final class SentinelSubcommands {
   private void reset(SentinelSession session, String[] args, ReplyBuffer ignored) {
     view(
         session,
-        (views, out) -> {
+        views -> {
           List<String> chosen =
               views.masters().stream()
                   .map(fields -> fields.get("name"))
                   .filter(name -> Subscribers.matches(args[2], name))
                   .toList();
           control.reconnect(chosen);
-          out.integer(chosen.size());
+          return chosen.size();
         });
   }
 
@@ -392,10 +351,10 @@ final class SentinelSubcommands {
     }
     view(
         session,
-        (views, reply) -> {
+        views -> {
           Map<String, String> settings = new TreeMap<>(context.identity().settings());
           settings.put(DatabaseSize.REPLICAS, Integer.toString(views.replicas()));
-          ViewReply.state(matching(settings, args), reply);
+          return matching(settings, args);
         });
   }
 
@@ -411,18 +370,13 @@ final class SentinelSubcommands {
     return found;
   }
 
-  private void problems(SentinelSession session, String[] args, ReplyBuffer ignored) {
-    ProblemsReply.send(control, session);
-  }
-
   private void topology(SentinelSession session, String[] args, ReplyBuffer ignored) {
-    Map<Endpoint, Long> silent = control.silentPeers();
-    List<String> warnings = control.backupConfig().warnings();
-    long nowMs = context.clockMs().getAsLong();
-    view(
-        session,
-        (views, out) ->
-            new TopologyReply(silent, context.identity().control(), warnings, nowMs, out)
-                .write(views));
+    TopologyReply reply =
+        new TopologyReply(
+            control.silentPeers(),
+            context.identity().control(),
+            control.backupConfig().warnings(),
+            context.clockMs().getAsLong());
+    view(session, reply::describe);
   }
 }

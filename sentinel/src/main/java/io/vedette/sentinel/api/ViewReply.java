@@ -1,34 +1,61 @@
 package io.vedette.sentinel.api;
 
+import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.FeatureLevel;
+import io.vedette.runtime.json.Document;
+import io.vedette.runtime.json.DocumentField;
+import io.vedette.sentinel.monitor.QuorumCheck;
 import io.vedette.sentinel.view.SentinelViews;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Builds a reply from a snapshot of the sentinel's state. */
-final class ViewReply {
-  static final String UNKNOWN_MASTER = "ERR No such master with that name";
+public final class ViewReply {
+  private static final Logger LOG = LoggerFactory.getLogger("Sentinel");
 
   private ViewReply() {}
 
-  /** Writes a reply from the newest state. */
-  @FunctionalInterface
-  interface Writer {
-    void write(SentinelViews views, ReplyBuffer out);
-  }
-
   /** Defers the client's reply, and sends it when a snapshot is available. */
-  static void send(SentinelControl control, SentinelSession session, Writer writer) {
-    send(control, session, Optional.empty(), writer);
+  static void send(
+      SentinelControl control,
+      SentinelSession session,
+      BiConsumer<SentinelViews, ReplyBuffer> writer) {
+    control.snapshot(Optional.empty(), defer(session, writer));
   }
 
-  /** Sends a reply from a snapshot that is limited to one master, if a name is given. */
-  static void send(
-      SentinelControl control, SentinelSession session, Optional<String> master, Writer writer) {
-    control.snapshot(master, defer(session, writer::write));
+  /** Like {@link #send}, for a value that {@link #write} accepts. */
+  static void sendValue(
+      SentinelControl control, SentinelSession session, Function<SentinelViews, ?> value) {
+    send(control, session, (views, out) -> write(value.apply(views), out));
+  }
+
+  /** Like {@link #sendValue}, for a value that needs queries to other processes. */
+  static <T> void sendDiagnosis(
+      SentinelControl control,
+      SentinelSession session,
+      Function<SentinelViews, CompletableFuture<T>> diagnose) {
+    Consumer<Object> reply = defer(session, ViewReply::write);
+    CompletableFuture<SentinelViews> snapshot = new CompletableFuture<>();
+    snapshot
+        .thenCompose(diagnose)
+        .<Object>thenApply(it -> it)
+        .exceptionally(ViewReply::logFailure)
+        .thenAccept(reply);
+    control.snapshot(Optional.empty(), snapshot::complete);
+  }
+
+  private static Refusal logFailure(Throwable failure) {
+    LOG.warn("Cannot diagnose the cluster", failure);
+    return Refusal.error("cannot diagnose the cluster; see the sentinel's log");
   }
 
   /** Defers the client's reply, and returns the callback that writes and sends it. */
@@ -43,17 +70,30 @@ final class ViewReply {
     };
   }
 
-  /** Writes an instance's fields as bulk strings: a map in RESP3, a flat array in RESP2. */
-  static void state(Map<String, String> fields, ReplyBuffer out) {
-    out.map(fields.size());
-    fields.forEach((field, value) -> {
-      out.bulk(field);
-      out.bulk(value);
-    });
+  /** Writes a tree of values. Documents and maps are flat arrays in RESP2. */
+  public static void write(Object value, ReplyBuffer out) {
+    switch (value) {
+      case null -> out.nullBulk();
+      case Document document -> write(document.fields(), DocumentField::hyphenate, out);
+      case Map<?, ?> map -> write(map, UnaryOperator.identity(), out);
+      case Collection<?> items -> {
+        out.array(items.size());
+        items.forEach(item -> write(item, out));
+      }
+      case Refusal refusal -> out.error(refusal);
+      case QuorumCheck check -> check.writeTo(out);
+      case Boolean isSet -> out.integer(isSet ? 1 : 0);
+      case Number number -> out.integer(number.longValue());
+      case FeatureLevel level -> out.integer(level.number());
+      default -> out.bulk(value.toString());
+    }
   }
 
-  static void states(Collection<? extends Map<String, String>> states, ReplyBuffer out) {
-    out.array(states.size());
-    states.forEach(fields -> state(fields, out));
+  private static void write(Map<?, ?> map, UnaryOperator<String> naming, ReplyBuffer out) {
+    out.map(map.size());
+    map.forEach((name, value) -> {
+      out.bulk(naming.apply(name.toString()));
+      write(value, out);
+    });
   }
 }

@@ -8,7 +8,10 @@ import io.vedette.control.message.Outage;
 import io.vedette.control.message.Role;
 import io.vedette.protocol.health.CertificateRenewal;
 import io.vedette.protocol.health.Problem;
+import io.vedette.protocol.health.ProblemCauses;
 import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.status.MoveView;
+import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRole;
@@ -18,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Derives the list of problems that {@code status}, the dashboard and the metrics show. */
@@ -49,8 +54,25 @@ public final class ClusterDiagnosis {
     diagnosis.problems.addAll(views.zones().risks());
     diagnosis.checkBackupsAndSite(backups, site);
     List<Problem> all = diagnosis.problems;
-    return Problem.ordered(
-        all.stream().filter(it -> all.stream().noneMatch(other -> other.explains(it))).toList());
+    Predicate<Problem> isRedundant = it -> all.stream().anyMatch(other -> other.explains(it));
+    return causes(views).link(all.stream().filter(isRedundant.negate()).toList());
+  }
+
+  private static ProblemCauses causes(SentinelViews views) {
+    return new ProblemCauses(
+        views.topology().shards().stream()
+            .collect(
+                Collectors.toMap(
+                    Shard::name, it -> it.copies().stream().map(CopyLocation::node).toList())),
+        names(views, Role.SENTINEL),
+        names(views, Role.PROXY));
+  }
+
+  private static List<String> names(SentinelViews views, Role role) {
+    return views.processes().stream()
+        .filter(it -> it.role() == role)
+        .map(ProcessView::name)
+        .toList();
   }
 
   /** Returns the problems of this sentinel that the other sentinels cannot observe. */
@@ -97,6 +119,7 @@ public final class ClusterDiagnosis {
         problems.stream().filter(it -> it.code() == ProblemCode.DISK_FAILED).toList();
     views.recovery().findings().stream()
         .filter(it -> disks.stream().noneMatch(it::isSameAs))
+        .filter(it -> it.code() != ProblemCode.REPLICA_SYNCING || !isNew(it.subject()))
         .forEach(problems::add);
     for (Shard shard : views.topology().shards()) {
       if (!shard.dataLoss().isEmpty()) {
@@ -114,11 +137,9 @@ public final class ClusterDiagnosis {
     group
         .warnings()
         .forEach(text -> problems.add(ProblemCode.CONFIGURATION.of(Problem.CLUSTER, text)));
-    views.topology().shards().stream()
-        .findFirst()
-        .flatMap(shard -> views.checkQuorum(shard.name()))
-        .filter(check -> !check.isOk())
-        .ifPresent(check -> add(ProblemCode.NO_QUORUM, Problem.CLUSTER, check.text()));
+    if (!views.topology().shards().isEmpty() && !views.quorum().isOk()) {
+      add(ProblemCode.NO_QUORUM, Problem.CLUSTER, views.quorum().text());
+    }
   }
 
   private void checkProcess(ProcessView process) {
@@ -186,12 +207,7 @@ public final class ClusterDiagnosis {
         running.stream().filter(copy -> copy.node().equals(shard.master())).findAny();
     String title = name + ": the master on " + shard.master();
     // After this sentinel starts, a copy is unknown until it reports or times out.
-    List<String> unknown =
-        views.copies(name).stream()
-            .filter(copy -> !copy.down() && copy.report().isEmpty())
-            .map(CopyView::node)
-            .toList();
-    if (unknown.contains(shard.master())) {
+    if (views.copies(name).stream().limit(1).anyMatch(it -> !it.down() && it.report().isEmpty())) {
       return;
     }
     if (master.isEmpty()) {
@@ -206,16 +222,21 @@ public final class ClusterDiagnosis {
     } else if (views.copies(name).getFirst().isLeaseOverdue()) {
       add(ProblemCode.WRITES_REFUSED, name, title + " has no lease");
     }
-    long linked =
-        running.stream()
-            .filter(copy -> !copy.node().equals(shard.master()) && copy.linkUp())
-            .count();
-    if (linked + unknown.size() < views.replicas()) {
+    List<CopyView> replicas = views.copies(name).stream().skip(1).toList();
+    long expected = replicas.stream().filter(it -> !it.down() && !it.isLinkOverdue()).count();
+    long linked = running.stream().filter(it -> it != master.get() && it.linkUp()).count();
+    if (expected < Math.min(views.replicas(), isNew(name) ? replicas.size() : Integer.MAX_VALUE)) {
       add(
           ProblemCode.REPLICA_MISSING,
           name,
           name + ": " + linked + " of " + views.replicas() + " replicas in sync");
     }
+  }
+
+  /** Returns whether a reshard is still adding the copies of a shard that has no slots yet. */
+  private boolean isNew(String shard) {
+    return views.topology().shard(shard).filter(it -> it.slots().isEmpty()).isPresent()
+        && views.moves().stream().anyMatch(it -> it.to().equals(shard));
   }
 
   private void checkDiskLatency(HealthReport copy) {
@@ -229,11 +250,11 @@ public final class ClusterDiagnosis {
   }
 
   private void checkMove(MoveView view) {
-    if (!view.problemReason().isEmpty()) {
+    if (!view.trouble().isEmpty()) {
       add(
           ProblemCode.MIGRATION_STALLED,
-          view.move().to(),
-          "migration of slots " + view.move().slots() + " is stalled: " + view.problemReason());
+          view.to(),
+          "migration of slots " + view.slots() + " is stalled: " + view.trouble());
     }
   }
 

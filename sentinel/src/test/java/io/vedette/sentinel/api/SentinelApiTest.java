@@ -153,6 +153,13 @@ class SentinelApiTest {
   }
 
   @Test
+  void aChangeOfTheReplicasNeedsAMajorityOfTheSentinels() throws IOException {
+    fixture.sentinel.hasMajority = false;
+    assertThat(client.call("CONFIG SET replicas 0")).startsWith("-ERR").contains("no majority");
+    assertThat(fixture.sentinel.told).isEmpty();
+  }
+
+  @Test
   void leaveMarksANodeAsLeavingAndStayCancelsIt() throws IOException {
     assertThat(client.call("SENTINEL LEAVE node-9")).isEqualTo("-ERR no such node: node-9");
     assertThat(client.call("SENTINEL LEAVE node-1")).isEqualTo("+OK");
@@ -202,6 +209,23 @@ class SentinelApiTest {
         .contains("\"shards-at-risk\", [\"shard-0\"], \"quorum-at-risk\", :0")
         .contains("\"zone-warnings\", [\"the loss of zone a could lose data")
         .contains("\"members\", [[\"roles\", [\"node\"], \"name\", \"node-1\"");
+  }
+
+  /** The names follow from record components, and the tools of release 0.10 require them. */
+  @Test
+  void topologyKeepsTheFieldsOfRecoveryVotersAndUpgrade() throws IOException {
+    assertThat(client.call("SENTINEL TOPOLOGY").replace("\"", ""))
+        .contains(
+            "voter, :1]], bytes, :-1, commands-per-second, :-1]",
+            "warnings, [], certificate-days, nil]",
+            "recovery, [findings, [], data-losses, [], blocked, [[name, shard-0, has-master, :0,",
+            "cut-off-master, , copies, [[node, node-2, state, running, voter, :1, data-epoch, :2,",
+            "offset, :700, lost-bytes, :5]]]], offered-topology, , silent-nodes, []]",
+            "name, sentinel-1]], has-majority, :1, findings, [], warnings, []]",
+            "upgrade, [feature-level, :1, supported-level, :",
+            "held, :0, holds, :0, waiting-for, [], missing-defaults, [majority-election-after-",
+            "accepts-foreign-keys, :",
+            "placement-rules, [], misplaced-keys, , checked-database-id, :0]");
   }
 
   @Test

@@ -13,12 +13,13 @@ import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.health.ProblemQuery;
 import io.vedette.protocol.resp.ReplyBuffer;
+import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.runtime.json.Json;
-import io.vedette.sentinel.api.ProblemsReply;
+import io.vedette.sentinel.api.ViewReply;
 import io.vedette.sentinel.dashboard.ClusterStatsJson;
 import io.vedette.sentinel.failover.OperatorRequest;
 import io.vedette.sentinel.metrics.EventCount;
@@ -77,6 +78,7 @@ class ProblemsSimTest {
     assertThat(problemsAfter(SETTLE_MS))
         .startsWith("process-down " + master.name)
         .contains("replica-missing " + SHARD);
+    assertThat(roots()).containsExactly(new Problem.Key(ProblemCode.PROCESS_DOWN, master.name));
     cluster.heal();
     assertThat(problemsAfter(SETTLE_MS)).isEmpty();
   }
@@ -112,6 +114,7 @@ class ProblemsSimTest {
     sentinels.subList(1, 3).forEach(SimSentinel::crash);
     assertThat(problemsAfter(SETTLE_MS))
         .containsSubsequence("no-quorum cluster", "writes-refused " + SHARD);
+    assertThat(roots()).extracting(Problem.Key::code).containsOnly(ProblemCode.PROCESS_DOWN);
   }
 
   @Test
@@ -131,6 +134,10 @@ class ProblemsSimTest {
         .hasValueSatisfying(it -> assertThat(it.reason()).contains("is running"));
     assertThat(problemsAfter(SETTLE_MS))
         .containsExactly("process-down proxy-1", "no-proxy cluster");
+    assertThat(Json.write(ClusterStatsJson.of(views(asked), diagnose())))
+        .contains(
+            "\"causedBy\":null",
+            "\"causedBy\":{\"code\":\"process-down\",\"subject\":\"proxy-1\"}");
     assertThat(asked.core.submit(new OperatorRequest.ForgetProxy("proxy-1"), asked.clockMs()))
         .isEmpty();
     assertThat(problemsAfter(SETTLE_MS)).isEmpty();
@@ -154,6 +161,32 @@ class ProblemsSimTest {
     }
     assertThat(problemsAfter(3 * SETTLE_MS)).isEmpty();
     assertThat(cluster.topology().shards()).isNotEqualTo(before.shards());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"handover", "reshard"})
+  void aPlannedChangeRaisesNoAlarmWhileItRuns(String change) {
+    Topology before = cluster.topology();
+    if (change.equals("handover")) {
+      asked.core.requestFailover(SHARD, asked.clockMs());
+    } else {
+      asked.core.requestReshard(3, asked.clockMs());
+    }
+    for (int ms = 0; ms < 500 || ms < SETTLE_MS && !cluster.topology().moves().isEmpty(); ms += 5) {
+      cluster.world.runFor(5);
+      assertThat(diagnose()).isEmpty();
+      assertThat(ClusterStatsJson.of(views(asked), List.of()).get("shards").toString())
+          .doesNotContain("no lease", "is down");
+    }
+    assertThat(cluster.topology().shards()).isNotEqualTo(before.shards());
+    assertThat(cluster.topology().moves()).isEmpty();
+  }
+
+  @Test
+  void aReplicaCountFromConfigSetIsNoProblem() {
+    cluster.say(DatabaseSize.REPLICAS, "1");
+    assertThat(problemsAfter(SETTLE_MS)).isEmpty();
+    assertThat(cluster.topology().copies()).hasSize(2);
   }
 
   @Test
@@ -224,12 +257,16 @@ class ProblemsSimTest {
         .containsExactly("certificate-expired critical");
   }
 
-  private List<Problem> diagnose(Problem reported) {
+  private List<Problem> diagnose(Problem... reported) {
     return ClusterDiagnosis.of(views(asked), BackupStatus.OFF, SiteStatus.NONE, List.of(reported));
   }
 
+  private List<Problem.Key> roots() {
+    return diagnose().stream().filter(it -> it.causedBy().isEmpty()).map(Problem::key).toList();
+  }
+
   private static SentinelViews views(SimSentinel sentinel) {
-    return sentinel.core.views(sentinel.clockMs());
+    return sentinel.core.views(sentinel.clockMs()).snapshot();
   }
 
   /** Returns the code and subject of each problem, after checking that all outputs agree. */
@@ -246,13 +283,14 @@ class ProblemsSimTest {
         ClusterDiagnosis.of(views, BackupStatus.OFF, SiteStatus.NONE, reported);
 
     ReplyBuffer reply = new ReplyBuffer();
-    ProblemsReply.write(problems, reply);
+    ViewReply.write(problems, reply);
     List<String> status =
         find(
-            "(?s)code\\s+\\S+\\s+(\\S+).*?subject\\s+\\S+\\s+(\\S+)",
+            "(?s)code\\s+\\S+\\s+(\\S+)\\s+\\S+\\s+severity.*?subject\\s+\\S+\\s+(\\S+)",
             new String(reply.toByteArray(), StandardCharsets.UTF_8));
     String dashboard = Json.write(ClusterStatsJson.of(views, problems));
-    assertThat(find("\"code\":\"(.*?)\".*?\"subject\":\"(.*?)\"", dashboard)).isEqualTo(status);
+    assertThat(find("\"code\":\"([^\"]*)\",\"severity.*?\"subject\":\"(.*?)\"", dashboard))
+        .isEqualTo(status);
     String metrics =
         new String(
             SentinelMetrics.of(views, problems, new EventCount()).answer().body(),

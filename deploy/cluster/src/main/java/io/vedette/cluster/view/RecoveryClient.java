@@ -2,13 +2,11 @@ package io.vedette.cluster.view;
 
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
-import io.vedette.client.RespClient;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.Parallel;
 import io.vedette.cluster.PollSleep;
 import io.vedette.protocol.health.RecoveryView;
 import io.vedette.runtime.MonotonicClock;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +21,6 @@ import java.util.stream.Stream;
  */
 public record RecoveryClient(
     ClusterInventory inventory, Duration timeout, Consumer<String> progress) {
-  private static final int TIMEOUT_MS = 2_000;
   private static final int POLL_MS = 100;
 
   /** A sentinel drops a request after ten seconds. */
@@ -38,7 +35,7 @@ public record RecoveryClient(
    * @param hasQuorum whether enough sentinels run to change the topology
    */
   public record Survey(
-      List<ClusterView.SentinelView> sentinels,
+      List<SentinelReport> sentinels,
       Address source,
       boolean hasQuorum,
       boolean hasTopology,
@@ -57,30 +54,28 @@ public record RecoveryClient(
                         + " an empty one, and gets the topology from the others or the nodes."));
     SentinelReport source = awaitingTopology(reports, newest).orElse(newest);
     return new Survey(
-        reports.stream()
-            .map(it -> new ClusterView.SentinelView(it.from(), it.refusal(), it.epoch()))
-            .toList(),
-        source.from(),
-        source.shards().isEmpty() || hasQuorum(source),
-        !source.shards().isEmpty(),
-        source.recovery());
+        reports,
+        source.address(),
+        source.document().shards().isEmpty() || hasQuorum(source),
+        !source.document().shards().isEmpty(),
+        source.document().recovery());
   }
 
   /** Returns a sentinel that started empty, if the majority needs its vote. */
   private static Optional<SentinelReport> awaitingTopology(
       List<SentinelReport> reports, SentinelReport newest) {
     List<SentinelReport> running = reports.stream().filter(SentinelReport::isReachable).toList();
-    long withTopology = running.stream().filter(it -> !it.shards().isEmpty()).count();
-    int majority = newest.group().voters().size() / 2 + 1;
+    long withTopology = running.stream().filter(it -> !it.document().shards().isEmpty()).count();
+    int majority = newest.document().sentinels().voters().size() / 2 + 1;
     return running.stream()
         .filter(it -> withTopology < majority && running.size() >= majority)
-        .filter(it -> !it.recovery().offeredTopology().isEmpty())
+        .filter(it -> !it.document().recovery().offeredTopology().isEmpty())
         .findFirst();
   }
 
   private boolean hasQuorum(SentinelReport report) {
-    String shard = report.shards().getFirst().fields().get("name").text();
-    return !(call(report.from(), "SENTINEL", "CKQUORUM", shard) instanceof Reply.Failure);
+    String shard = report.document().shards().getFirst().name();
+    return !(call(report.address(), "SENTINEL", "CKQUORUM", shard) instanceof Reply.Failure);
   }
 
   /**
@@ -118,11 +113,6 @@ public record RecoveryClient(
   }
 
   private Reply call(Address sentinel, String... command) {
-    try {
-      return RespClient.callOnce(sentinel, TIMEOUT_MS, inventory.access(), command);
-    } catch (IOException e) {
-      throw new ClusterException(
-          "cannot reach the sentinel at " + sentinel + ": " + e.getMessage(), e);
-    }
+    return new SentinelCaller(List.of(sentinel), inventory.access()).call(command);
   }
 }

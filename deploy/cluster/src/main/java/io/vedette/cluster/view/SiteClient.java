@@ -1,8 +1,5 @@
 package io.vedette.cluster.view;
 
-import io.vedette.client.Address;
-import io.vedette.client.ClientAccess;
-import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.PollSleep;
 import io.vedette.cluster.Timeout;
@@ -11,7 +8,6 @@ import io.vedette.protocol.topology.SiteRole;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.runtime.MonotonicClock;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -30,14 +26,8 @@ public final class SiteClient {
 
   private final SentinelCaller sentinels;
 
-  /** Creates a client that waits for stalled sentinels. */
   public SiteClient(ClusterInventory inventory) {
     this.sentinels = new SentinelCaller(inventory, Timeout.whileProgressing(), _ -> {});
-  }
-
-  /** Creates a client that tries each sentinel once. */
-  public SiteClient(List<Address> sentinels, ClientAccess access) {
-    this.sentinels = new SentinelCaller(sentinels, access);
   }
 
   /**
@@ -54,9 +44,7 @@ public final class SiteClient {
 
   /** Sends a request once, and throws a {@link ClusterException} if the sentinel refuses it. */
   public void submit(SiteRequest request) {
-    if (sentinels.request(command(request)) instanceof Reply.Failure(String message)) {
-      throw new ClusterException(message.substring(message.indexOf(' ') + 1));
-    }
+    SentinelCaller.check(sentinels.request(command(request)));
   }
 
   private static String[] command(SiteRequest request) {
