@@ -1,7 +1,7 @@
 package io.vedette.cli.advice;
 
 import io.vedette.cli.importer.connection.Latin1;
-import io.vedette.cli.lostwrites.EscapedText;
+import io.vedette.protocol.resp.EscapedText;
 import io.vedette.protocol.slot.KeyPlacement;
 import java.util.ArrayList;
 import java.util.Collection;

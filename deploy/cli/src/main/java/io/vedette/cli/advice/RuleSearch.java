@@ -1,6 +1,6 @@
 package io.vedette.cli.advice;
 
-import io.vedette.cli.lostwrites.EscapedText;
+import io.vedette.protocol.resp.EscapedText;
 import io.vedette.protocol.slot.KeyPlacement;
 import java.util.ArrayList;
 import java.util.Comparator;

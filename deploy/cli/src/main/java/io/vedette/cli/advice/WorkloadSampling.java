@@ -1,7 +1,6 @@
 package io.vedette.cli.advice;
 
 import io.vedette.cli.importer.connection.Latin1;
-import io.vedette.cli.lostwrites.EscapedText;
 import io.vedette.client.Address;
 import io.vedette.client.Reply;
 import io.vedette.client.RespClient;
@@ -9,6 +8,7 @@ import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.ProcessRole;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterInventory.Entry;
+import io.vedette.protocol.resp.EscapedText;
 import io.vedette.protocol.slot.SampledName;
 import io.vedette.runtime.MonotonicClock;
 import java.io.IOException;

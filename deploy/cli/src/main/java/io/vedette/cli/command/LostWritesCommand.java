@@ -1,7 +1,6 @@
 package io.vedette.cli.command;
 
 import io.vedette.cli.client.DatabaseClient;
-import io.vedette.cli.lostwrites.EscapedText;
 import io.vedette.cli.lostwrites.LostWrite;
 import io.vedette.cli.lostwrites.LostWriteStatus;
 import io.vedette.cli.lostwrites.LostWritesFile;
@@ -15,6 +14,7 @@ import io.vedette.cluster.text.TextTable;
 import io.vedette.cluster.view.ClusterInventory;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
+import io.vedette.protocol.resp.EscapedText;
 import io.vedette.runtime.config.ByteStrings;
 import io.vedette.runtime.json.Json;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.vedette.cli.lostwrites;
 import io.vedette.cli.client.CommandChannel;
 import io.vedette.client.Reply;
 import io.vedette.cluster.ClusterException;
+import io.vedette.protocol.resp.EscapedText;
 import io.vedette.protocol.resp.Refusal;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.cli.lostwrites.LostWriteCheck.Finding;
 import io.vedette.client.Reply;
+import io.vedette.protocol.resp.EscapedText;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

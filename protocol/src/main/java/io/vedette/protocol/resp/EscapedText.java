@@ -1,4 +1,4 @@
-package io.vedette.cli.lostwrites;
+package io.vedette.protocol.resp;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Formats user data for a terminal in a form that {@code redis-cli} accepts as input. Control and
- * unprintable characters are escaped as {@code \xNN}.
+ * Formats user data (one char per byte) for an operator, in a form that {@code redis-cli} accepts
+ * as input. Valid UTF-8 stays text, and unprintable characters are escaped as {@code \xNN}.
  */
 public final class EscapedText {
   private static final int LONG_ARGUMENT = 80;
