@@ -198,7 +198,7 @@ public final class ProxyCommands {
   /**
    * {@code VEDETTE SLOW <age ms> <took us> <lock us> <memory us> <default cause> <client address>
    * <client name> (<count> <argument>...)...}: a proxy reports a command or transaction that was
-   * slow for its client. The reply is {@code +OK}.
+   * slow for its client, or announces the client of a flush. The reply is {@code +OK}.
    */
   public static final String SLOW = "SLOW";
 

@@ -95,7 +95,7 @@ public final class ChangeHistory {
       if (entry.change().kind() == Kind.FLUSH) {
         Integer first = lastFlushes.get(entry.change().description());
         if (first != null && entry.atMs() - merged.get(first).atMs() <= MAX_FLUSH_GAP_MS) {
-          merged.set(first, merged.get(first).as("database", Kind.FLUSH));
+          merged.set(first, merged.get(first).plusFlush(entry));
         } else {
           lastFlushes.put(entry.change().description(), merged.size());
           merged.add(entry);
@@ -110,6 +110,9 @@ public final class ChangeHistory {
         merged.add(entry);
       }
     }
+    List<HistoryEntry> stalls =
+        merged.stream().filter(it -> it.change().kind() == Kind.STALL).toList();
+    merged.replaceAll(entry -> entry.explainedBy(stalls));
     return merged;
   }
 

@@ -32,6 +32,8 @@ public record HistoryEntry(
     long atMs, boolean isFromLeader, ClusterChange change, Optional<Outage> outage) {
   private static final int CHECKSUM_CHARS = 16;
 
+  private static final String UNDO = "; to undo it, run 'vedette restore' with --until ";
+
   /** The archive's times come from a sentinel's clock, and a flush's from a node's. */
   private static final int UNDO_MARGIN_MS = 1_000;
 
@@ -64,8 +66,7 @@ public record HistoryEntry(
     ClusterChange.Kind kind = Incident.kindOf(incident.description());
     String undo =
         kind == ClusterChange.Kind.FLUSH && hasArchive
-            ? "; to undo it, run 'vedette restore' with --until "
-                + Instant.ofEpochMilli(incident.atMs() - UNDO_MARGIN_MS)
+            ? UNDO + Instant.ofEpochMilli(incident.atMs() - UNDO_MARGIN_MS)
             : "";
     return new HistoryEntry(
         incident.atMs(),
@@ -78,13 +79,17 @@ public record HistoryEntry(
             ClusterChange.Explanation.of(incident.cause() + undo)));
   }
 
-  /** Returns this entry with another subject and kind. */
-  HistoryEntry as(String subject, ClusterChange.Kind kind) {
+  private HistoryEntry as(String subject, ClusterChange.Kind kind, ClusterChange.Explanation why) {
     return new HistoryEntry(
         atMs,
         isFromLeader,
-        new ClusterChange(
-            change.version(), subject, kind, change.description(), change.explanation()));
+        new ClusterChange(change.version(), subject, kind, change.description(), why));
+  }
+
+  /** Combines two shards' reports of a flush. Often only its coordinator knows the client. */
+  HistoryEntry plusFlush(HistoryEntry later) {
+    String cause = cause().replace(Incident.UNKNOWN_CLIENT, later.cause().split(UNDO)[0]);
+    return as("database", ClusterChange.Kind.FLUSH, ClusterChange.Explanation.of(cause));
   }
 
   /** Combines this outage with one that did not start earlier. */
@@ -94,6 +99,26 @@ public record HistoryEntry(
         outage.orElseThrow().plus(later.outage.orElseThrow()),
         informed.change.explanation().cause(),
         informed.isFromLeader);
+  }
+
+  /**
+   * Gives an outage without a cause the last stall that began before its end, if they overlap. A
+   * busy master reports its stall only afterwards, when the outage may already be recorded.
+   *
+   * @param stalls oldest first
+   */
+  HistoryEntry explainedBy(List<HistoryEntry> stalls) {
+    if (!(outage.orElse(null) instanceof Outage known) || !change.explanation().cause().isEmpty()) {
+      return this;
+    }
+    return stalls.reversed().stream()
+        .filter(it -> it.atMs <= known.endMs())
+        .filter(it -> known.shards().isEmpty() || known.shards().contains(it.change.subject()))
+        .findFirst()
+        .filter(it -> it.atMs + Incident.stallMs(it.change.description()) >= known.startMs())
+        .map(it -> it.change.subject() + " was " + it.change.description() + ", " + it.cause())
+        .map(cause -> ofOutage(known, cause, isFromLeader))
+        .orElse(this);
   }
 
   /** Prefers the sentinel that has observed an outage, and then the one that knows more causes. */
@@ -197,7 +222,7 @@ public record HistoryEntry(
   /** An incident is stored as an outage without its details; see {@link ClusterChange#write}. */
   private HistoryEntry withIncidentKind() {
     return change.kind() == ClusterChange.Kind.OUTAGE && outage.isEmpty()
-        ? as(change.subject(), Incident.kindOf(change.description()))
+        ? as(change.subject(), Incident.kindOf(change.description()), change.explanation())
         : this;
   }
 

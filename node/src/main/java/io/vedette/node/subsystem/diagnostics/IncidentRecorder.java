@@ -1,10 +1,10 @@
 package io.vedette.node.subsystem.diagnostics;
 
 import io.vedette.control.message.Incident;
-import io.vedette.control.message.Outage;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.client.NullSocket;
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.resp.EscapedText;
 import io.vedette.protocol.slot.Slots;
 import io.vedette.store.client.SlowReport;
 import io.vedette.store.command.ClientKind;
@@ -28,7 +28,6 @@ final class IncidentRecorder {
   static final int FLUSH_INTERVAL_MS = 10_000;
 
   private static final int MAX_REMEMBERED_WAITS = 1_024;
-  private static final int MAX_NAME_CHARS = 64;
 
   private static final class Stall {
     String command;
@@ -57,6 +56,12 @@ final class IncidentRecorder {
   private final ArrayDeque<Long> waitEndsMs = new ArrayDeque<>(0);
 
   private final Map<String, Long> flushedAtMs = new HashMap<>();
+
+  /** The client that a proxy has named for the next flush; null if there is none. */
+  private String announcedClient;
+
+  private long announcedAtMs;
+  private long lastFlushMs = Long.MIN_VALUE;
 
   IncidentRecorder(ShardCopyContext copy, String shard, Consumer<Incident> listener) {
     this.copy = copy;
@@ -107,6 +112,15 @@ final class IncidentRecorder {
     }
   }
 
+  /** Notes the client of the next flush. A participant can get the report after that flush. */
+  void onFlushAnnounced(SlowReport report, long ageMs) {
+    long sentMs = copy.clock().monotonicMs() - ageMs;
+    if (sentMs >= lastFlushMs) {
+      announcedClient = describe(report.clientAddress(), report.clientName(), report.user());
+      announcedAtMs = sentMs;
+    }
+  }
+
   void tick() {
     while (!stalls.isEmpty() && copy.clock().monotonicMs() >= stalls.getFirst().dueMs) {
       Stall stall = stalls.remove();
@@ -116,7 +130,7 @@ final class IncidentRecorder {
             case 1 -> "at least 1 command waited";
             default -> "at least " + stall.waitCount + " commands waited";
           };
-      String description = "busy for " + Outage.duration(stall.tookMs) + " with " + stall.command;
+      String description = Incident.describeStall(stall.tookMs, stall.command);
       listener.accept(new Incident(stall.startMs, shard, description, stall.client + "; " + waits));
     }
   }
@@ -137,9 +151,18 @@ final class IncidentRecorder {
         x.spec().name().equals("flushall") ? "FLUSHALL" : "FLUSHDB of database " + x.session().db();
     long nowMs = copy.clock().monotonicMs();
     flushedAtMs.values().removeIf(atMs -> nowMs - atMs >= FLUSH_INTERVAL_MS);
+    Session by = x.session().client();
+    String client = describe(by);
+    // A proxy cannot foresee a script's flush, so an announcement would be another client's.
+    if (!isDirect(by) && !x.isScripted()) {
+      if (announcedClient != null && nowMs - announcedAtMs < FLUSH_INTERVAL_MS) {
+        client = announcedClient;
+      }
+      announcedClient = null;
+      lastFlushMs = nowMs;
+    }
     if (flushedAtMs.putIfAbsent(description, nowMs) == null) {
-      listener.accept(
-          new Incident(copy.clock().wallMs(), shard, description, describe(x.session().client())));
+      listener.accept(new Incident(copy.clock().wallMs(), shard, description, client));
     }
   }
 
@@ -150,17 +173,13 @@ final class IncidentRecorder {
 
   private static String describe(Session by) {
     String user = by.account() == null ? "" : by.account().user().name();
-    return isDirect(by) ? describe(by.remoteAddress(), by.name(), user) : "sent through a proxy";
+    return isDirect(by) ? describe(by.remoteAddress(), by.name(), user) : Incident.UNKNOWN_CLIENT;
   }
 
   private static String describe(String address, String name, String user) {
     return "sent by "
         + address
-        + (name.isEmpty() ? "" : " (" + shorten(name) + ")")
-        + (user.isEmpty() ? "" : " as user " + shorten(user));
-  }
-
-  private static String shorten(String name) {
-    return name.substring(0, Math.min(name.length(), MAX_NAME_CHARS));
+        + (name.isEmpty() ? "" : " (" + EscapedText.shortened(name) + ")")
+        + (user.isEmpty() ? "" : " as user " + EscapedText.shortened(user));
   }
 }

@@ -58,7 +58,12 @@ final class ProxySlowReports {
   private void onReport(Execution x) {
     x.requireProxy();
     long nowMs = copy.clock().wallMs();
-    record(SlowReport.read(x), nowMs - SlowReport.readAgeMs(x), nowMs);
+    SlowReport report = SlowReport.read(x);
+    if (report.isFlush()) {
+      incidents.onFlushAnnounced(report, SlowReport.readAgeMs(x));
+    } else {
+      record(report, nowMs - SlowReport.readAgeMs(x), nowMs);
+    }
     x.reply().ok();
   }
 

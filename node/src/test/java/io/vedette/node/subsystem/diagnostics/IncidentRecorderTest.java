@@ -8,6 +8,7 @@ import io.vedette.node.engine.admission.DebugAccess;
 import io.vedette.node.engine.dispatch.InternalCommands;
 import io.vedette.store.client.SlowReport;
 import io.vedette.store.client.WaitCause;
+import io.vedette.store.command.ProxySocket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,32 @@ class IncidentRecorderTest {
     assertThat(rig.incidents)
         .extracting(Incident::description)
         .containsExactly("FLUSHALL", "FLUSHDB of database 3", "FLUSHALL");
+  }
+
+  @Test
+  void anAnnouncementNamesTheClientOfOnlyTheNextFlush() {
+    client.client.session().proxy(new ProxySocket("proxy-1"));
+    announceFlush(0);
+    client.send("FLUSHALL");
+    client.send("FLUSHDB");
+    rig.nowMs += 50;
+    // This one was sent before the last flush, and the next one is too old for its flush.
+    announceFlush(60);
+    List.of("SELECT 1", "FLUSHDB").forEach(client::send);
+    announceFlush(0);
+    rig.nowMs += IncidentRecorder.FLUSH_INTERVAL_MS;
+    client.send("FLUSHALL");
+    assertThat(reported())
+        .containsExactly(
+            "FLUSHALL: sent by h:1 (job) as user app",
+            "FLUSHDB of database 0: sent through a proxy",
+            "FLUSHDB of database 1: sent through a proxy",
+            "FLUSHALL: sent through a proxy");
+  }
+
+  private void announceFlush(int ageMs) {
+    client.send(
+        "VEDETTE SLOW " + ageMs + " 0 0 0 MASTER h:1 job 2 VEDETTE-USER app 1 VEDETTE-FLUSH");
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.vedette.protocol.resp.ProxyCommands;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.store.command.CommandError;
 import io.vedette.store.command.Execution;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.List;
  * @param lockMicros the part of the duration in which the proxy held the command for a lock
  * @param memoryMicros the part in which the proxy held it for lack of memory
  * @param defaultCause the cause of the time that neither the proxy nor the master has measured
- * @param user the client's ACL user; empty below {@link #STALL_MICROS}
+ * @param user the client's ACL user; empty for a slow command below {@link #STALL_MICROS}
  * @param commands the {@linkplain SlowLogRules#excerpt excerpt} of the command, or those of a
  *     transaction's commands followed by EXEC
  */
@@ -33,8 +34,22 @@ public record SlowReport(
   /** The user travels as a first command of this name, as release 0.10 sends it. */
   private static final String USER = "VEDETTE-USER";
 
+  /** Marks the announcement of a flush. Release 0.10 takes it for a command that was fast. */
+  private static final byte[][] FLUSH = {"VEDETTE-FLUSH".getBytes(StandardCharsets.US_ASCII)};
+
   private static final int AGE = 2;
   private static final int FIRST_COMMAND = 9;
+
+  /**
+   * Returns the report that names the client of the FLUSHALL or FLUSHDB that a proxy sends next.
+   */
+  public static SlowReport ofFlush(String address, String name, String user) {
+    return new SlowReport(0, 0, 0, WaitCause.MASTER, address, name, user, List.<byte[][]>of(FLUSH));
+  }
+
+  public boolean isFlush() {
+    return commands.size() == 1 && Arrays.deepEquals(commands.getFirst(), FLUSH);
+  }
 
   /** Encodes the report of a command that ended this long ago. */
   public void write(ReplyBuffer out, long ageMs) {

@@ -1,5 +1,7 @@
 package io.vedette.control.message;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -11,6 +13,19 @@ import java.util.stream.Stream;
  */
 public record Incident(long atMs, String shard, String description, String cause) {
   public static final String SUBJECT = "incident";
+  public static final String UNKNOWN_CLIENT = "sent through a proxy";
+
+  private static final Pattern STALL_SECONDS = Pattern.compile("busy for (\\d+\\.\\d) s");
+
+  public static String describeStall(long tookMs, String command) {
+    return "busy for " + Outage.duration(tookMs) + " with " + command;
+  }
+
+  /** Returns a stall's duration, which the history stores only in its description. */
+  public static long stallMs(String description) {
+    Matcher seconds = STALL_SECONDS.matcher(description);
+    return seconds.lookingAt() ? Math.round(1000 * Double.parseDouble(seconds.group(1))) : 0;
+  }
 
   /** Returns the kind of the incident with this description. */
   public static ClusterChange.Kind kindOf(String description) {

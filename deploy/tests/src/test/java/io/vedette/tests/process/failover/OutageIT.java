@@ -84,7 +84,7 @@ class OutageIT {
                       event.fields().get("change").text()
                           + ": "
                           + event.fields().get("cause").text())
-                  .contains("FLUSHALL: sent through a proxy")
+                  .anyMatch(it -> it.matches("FLUSHALL: sent by \\S+ as user default"))
                   .anyMatch(
                       it -> it.matches("busy for .* with EVAL: sent by .* as user default; .*"))
                   .noneMatch(it -> it.contains("secret")));

@@ -168,6 +168,23 @@ class HistoryCausesSimTest {
     assertThat(takeIncidents()).containsExactly("shard-0 FLUSHALL");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"FLUSHALL", "MULTI,FLUSHDB,EXEC", "MULTI,SELECT 1,FLUSHALL,EXEC"})
+  void aFlushThroughAProxyNamesItsClient(String commands) {
+    start("in-sync");
+    reshardTo(2);
+    SimRespConnection client =
+        new SimRespConnection(clientHost, cluster.proxies().getFirst().address());
+    for (String command : ("CLIENT SETNAME cleanup," + commands).split(",")) {
+      client.call(List.of(List.of(command.split(" "))), TIMEOUT_MS);
+    }
+    scheduler.runFor(1_000);
+    assertThat(cluster.nodes().stream().flatMap(node -> node.incidents().stream()))
+        .hasSize(2)
+        .anySatisfy(
+            it -> assertThat(it.cause()).matches("sent by \\S+ \\(cleanup\\) as user default"));
+  }
+
   private void reshardTo(int shards) {
     assertThat(sentinel().requestReshard(shards)).isTrue();
     assertThat(

@@ -243,6 +243,11 @@ public final class ProxySession implements SessionReads.Client {
     core.slowCommands().onEnded(command, info, tookMicros);
   }
 
+  /** Reports this client to the masters, for the history's entry of its FLUSHALL or FLUSHDB. */
+  public void announceFlush() {
+    core.slowCommands().announceFlush(info);
+  }
+
   @Override
   public void onRerouted() {
     if (reads != null) {

@@ -48,6 +48,8 @@ public final class ProxyTransaction {
   /** Whether SCRIPT FLUSH is queued. */
   private boolean flushesScripts;
 
+  private boolean flushesKeys;
+
   /** Whether the block has a command that every shard must execute. */
   private boolean needsAllShards;
 
@@ -283,6 +285,9 @@ public final class ProxyTransaction {
     }
     boolean isVoid = watches.isBroken();
     boolean isCrossShard = !isVoid && isCrossShard();
+    if (flushesKeys && !isVoid) {
+      session.announceFlush();
+    }
     if (isVoid) {
       ReplyBuffer reply = core.scratch();
       reply.protocol(session.protocol());
@@ -467,6 +472,7 @@ public final class ProxyTransaction {
     callsScripts = false;
     scriptScope = ScriptScope.DECLARED_KEYS;
     flushesScripts = false;
+    flushesKeys = false;
     needsAllShards = false;
     changesAllShards = false;
     selects = false;
@@ -481,6 +487,10 @@ public final class ProxyTransaction {
 
   public void addScriptFlush() {
     flushesScripts = true;
+  }
+
+  public void addKeyFlush() {
+    flushesKeys = true;
   }
 
   public boolean flushesScripts() {

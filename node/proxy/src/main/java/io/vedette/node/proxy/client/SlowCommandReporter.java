@@ -42,6 +42,16 @@ final class SlowCommandReporter {
     }
   }
 
+  /** Names the client of a flush to all masters, which see only the proxy's shared connection. */
+  void announceFlush(ProxyClientInfo client) {
+    SlowReport report = SlowReport.ofFlush(client.remoteAddress(), client.name(), userOf(client));
+    core.shards().all().forEach(shard -> shard.slowReports().add(report, core.nowMs()));
+  }
+
+  private static String userOf(ProxyClientInfo client) {
+    return client.account() == null ? "" : client.account().user().name();
+  }
+
   private boolean isReportable(PendingCommand command) {
     // With a threshold of 0, the master logs a blocked command itself when it ends.
     return (command.request().isStored() || command.timing().requests() != null)
@@ -89,9 +99,7 @@ final class SlowCommandReporter {
             cause,
             client.remoteAddress(),
             client.name(),
-            tookMicros < SlowReport.STALL_MICROS || client.account() == null
-                ? ""
-                : client.account().user().name(),
+            tookMicros < SlowReport.STALL_MICROS ? "" : userOf(client),
             commands);
     shardOf(command).ifPresent(shard -> shard.slowReports().add(report, core.nowMs()));
   }

@@ -234,6 +234,11 @@ public final class Scatter {
     }
   }
 
+  /** Whether the command is FLUSHALL or FLUSHDB. */
+  public static boolean isFlush(CommandSpec spec) {
+    return spec.isWrite() && isAllKeysCommand(spec);
+  }
+
   private static boolean isAllKeysCommand(CommandSpec spec) {
     return ALL_KEYS_COMMANDS.contains(spec.name());
   }

@@ -237,6 +237,9 @@ public final class CommandRouter implements CommandDispatch {
       }
       case IMPOSSIBLE -> session.error(CommandErrors.impossible(spec, core.routing().topology()));
       case ONE_SHARD, ANY_SHARD, SORT, BLOCKING, PUBLISH, MANY_KEYS, ALL_SHARDS, SCAN, WAIT -> {
+        if (route == Route.ALL_SHARDS && Scatter.isFlush(spec)) {
+          session.announceFlush();
+        }
         if (route == Route.ONE_SHARD) {
           return forward(session, batch, command, spec);
         } else if (route == Route.ANY_SHARD) {

@@ -94,6 +94,8 @@ final class TransactionRouter {
       case CHANGES_ALL_SHARDS -> {
         if (spec.name().equals("script|flush")) {
           transaction.addScriptFlush();
+        } else if (Scatter.isFlush(spec)) {
+          transaction.addKeyFlush();
         }
         transaction.queueForAllShards(batch, command, spec.isWrite(), true);
       }

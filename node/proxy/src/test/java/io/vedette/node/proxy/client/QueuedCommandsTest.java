@@ -198,7 +198,8 @@ class QueuedCommandsTest {
   void wholeDatabaseCommandsNeedNoCoordinatorWithASingleShard() {
     shards(1);
     exec("FLUSHDB", "DBSIZE", "RANDOMKEY");
-    assertThat(proxy.link(0).received()).isEqualTo("MULTI, FLUSHDB, DBSIZE, RANDOMKEY, EXEC");
+    assertThat(proxy.link(0).received())
+        .matches("VEDETTE SLOW [^,]* VEDETTE-FLUSH, MULTI, FLUSHDB, DBSIZE, RANDOMKEY, EXEC");
   }
 
   @Test

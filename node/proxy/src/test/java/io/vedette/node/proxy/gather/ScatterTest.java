@@ -131,13 +131,14 @@ class ScatterTest {
     client.send("DBSIZE", "KEYS *", "RANDOMKEY", "FLUSHALL");
     proxy.accept();
     String[][] replies = {
-      {":3", ":4"}, {"*1|$1|a", "*2|$1|b|$1|c"}, {"$-1", "$1|c"}, {"+OK", "+OK"}
+      {":3", ":4"}, {"*1|$1|a", "*2|$1|b|$1|c"}, {"$-1", "$1|c"}, {"+OK", "+OK"}, {"+OK", "+OK"}
     };
     for (String[] byShard : replies) {
       proxy.link(0).reply(byShard[0]);
       proxy.link(1).reply(byShard[1]);
     }
-    assertThat(proxy.link(0).received()).isEqualTo("DBSIZE, KEYS *, RANDOMKEY, FLUSHALL");
+    assertThat(proxy.link(0).received())
+        .matches("DBSIZE, KEYS \\*, RANDOMKEY, VEDETTE SLOW [^,]* VEDETTE-FLUSH, FLUSHALL");
     assertThat(client.replies()).isEqualTo(":7|*3|$1|a|$1|b|$1|c|$1|c|+OK");
   }
 

@@ -45,6 +45,7 @@ class AtomicCommandsTest {
   private List<String> received() {
     return IntStream.range(0, 2)
         .mapToObj(shard -> proxy.link(shard).received())
+        .map(text -> text.replaceFirst("VEDETTE SLOW [^,]* VEDETTE-FLUSH, ", ""))
         .map(text -> text.replaceAll("(?s)VEDETTE (AGE|TRANSACT).*", "$1"))
         .toList();
   }
