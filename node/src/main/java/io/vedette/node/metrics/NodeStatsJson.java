@@ -3,7 +3,7 @@ package io.vedette.node.metrics;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.stats.RecentStats;
 import io.vedette.node.stats.SlowCommand;
-import io.vedette.runtime.config.ConfigTokenizer;
+import io.vedette.protocol.resp.EscapedText;
 import io.vedette.runtime.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,8 +21,9 @@ public final class NodeStatsJson {
   private NodeStatsJson() {}
 
   /** Returns the memory use, free disk space and recent traffic. */
-  public static String of(List<CopyStatsSnapshot> copies, DiskSpaceHistory disk) {
+  public static String of(List<CopyStatsSnapshot> copies, DiskSpaceHistory disk, int httpPort) {
     Map<String, Object> json = new LinkedHashMap<>();
+    json.put("httpPort", httpPort);
     json.put("usedBytes", sum(copies, "used_memory"));
     json.put("maxBytes", ofProcess(copies, "maxmemory"));
     json.put("limitBytes", ofProcess(copies, "memory_limit"));
@@ -35,6 +36,10 @@ public final class NodeStatsJson {
     json.put("writes", recent(copies, RecentStats.Measure.WRITES));
     json.put("received", recent(copies, RecentStats.Measure.RECEIVED_BYTES));
     json.put("sent", recent(copies, RecentStats.Measure.SENT_BYTES));
+    json.put("hits", recent(copies, RecentStats.Measure.HITS));
+    json.put("misses", recent(copies, RecentStats.Measure.MISSES));
+    json.put("evictions", recent(copies, RecentStats.Measure.EVICTIONS));
+    json.put("memoryBytes", recent(copies, RecentStats.Measure.MEMORY_BYTES));
     Map<String, Object> byShard = new LinkedHashMap<>();
     for (CopyStatsSnapshot copy : copies) {
       byShard.put(
@@ -119,14 +124,14 @@ public final class NodeStatsJson {
   }
 
   private static Object hotKey(CopyStatsSnapshot copy, String key, String measure, long value) {
-    return Map.of("shard", copy.shard(), "key", ConfigTokenizer.quoteIfNeeded(key), measure, value);
+    return Map.of("shard", copy.shard(), "key", EscapedText.of(key), measure, value);
   }
 
   /** Formats a command as a user would type it. */
   private static String words(byte[][] arguments) {
     return Arrays.stream(arguments)
         .map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1))
-        .map(ConfigTokenizer::quoteIfNeeded)
+        .map(EscapedText::of)
         .collect(Collectors.joining(" "));
   }
 }

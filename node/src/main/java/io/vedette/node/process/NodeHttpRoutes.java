@@ -66,6 +66,7 @@ public final class NodeHttpRoutes {
   /** Empty if there is no HTTP port. */
   private Optional<WebUsers> users = Optional.empty();
 
+  private int httpPort;
   private final DiskSpaceHistory disk = new DiskSpaceHistory();
   private volatile Consumer<Incident> incidentSender = _ -> {};
 
@@ -90,7 +91,8 @@ public final class NodeHttpRoutes {
       GracefulShutdown gracefulShutdown)
       throws IOException {
     NodeHttpRoutes web = new NodeHttpRoutes();
-    if (config.get(WebDirectives.PORT) == 0) {
+    web.httpPort = config.get(WebDirectives.PORT);
+    if (web.httpPort == 0) {
       return web;
     }
     WebUsers users = new WebUsers(AccessDirectives.users(config));
@@ -157,7 +159,8 @@ public final class NodeHttpRoutes {
                 .voters()
                 .forEach(it -> peerQueries.ask(it, Incident.SUBJECT, incident.encode()));
     peerQueries.answer(
-        DashboardQueries.NODE_USE, _ -> stats().thenApply(all -> NodeStatsJson.of(all, disk)));
+        DashboardQueries.NODE_USE,
+        _ -> stats().thenApply(all -> NodeStatsJson.of(all, disk, httpPort)));
     peerQueries.answer(
         DashboardQueries.NODE_SLOW_COMMANDS, _ -> stats().thenApply(NodeStatsJson::slowCommands));
     Dashboard.register(routes, node.name(), DashboardQueries.to(sentinels, peerQueries));

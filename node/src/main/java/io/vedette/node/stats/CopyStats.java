@@ -6,6 +6,7 @@ import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.Refusal;
 import io.vedette.protocol.stats.LatencyHistograms;
 import io.vedette.protocol.stats.RateMeter;
+import io.vedette.store.keyspace.KeyspaceStats;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
@@ -166,13 +167,13 @@ public final class CopyStats {
   }
 
   /** Takes a sample for {@link #commandsPerSecond} that stands for this many ticks. */
-  public void sample(long monotonicMs, int ticks) {
+  public void sample(long monotonicMs, int ticks, KeyspaceStats keys) {
     long elapsedMs = monotonicMs - sampledAtMs;
     if (elapsedMs > 0) {
       commandRate.sample(commands, elapsedMs, ticks);
       cycleRate.sample(cycles, elapsedMs, ticks);
       traffic.sample(elapsedMs, ticks);
-      recent.sample(monotonicMs, calls, traffic);
+      recent.sample(monotonicMs, calls, traffic, keys);
       sampledAtMs = monotonicMs;
     }
   }
@@ -191,7 +192,7 @@ public final class CopyStats {
     return traffic;
   }
 
-  /** Returns the command and traffic rates of the last hour. */
+  /** Returns the time series of the last hour. */
   public RecentStats recent() {
     return recent;
   }

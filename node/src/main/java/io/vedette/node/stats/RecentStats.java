@@ -2,10 +2,12 @@ package io.vedette.node.stats;
 
 import io.vedette.protocol.command.CommandFlag;
 import io.vedette.protocol.command.CommandTable;
+import io.vedette.store.keyspace.KeyspaceStats;
 import java.util.Arrays;
+import java.util.function.LongSupplier;
 
 /**
- * Keeps a time series of command and traffic rates for the last hour, so that the dashboard can
+ * Keeps a time series of traffic, lookups and memory for the last hour, so that the dashboard can
  * show what happened before it was opened. Confined to the shard's thread.
  */
 public final class RecentStats {
@@ -15,22 +17,33 @@ public final class RecentStats {
   /** The number of data points kept, which covers an hour. */
   public static final int POINTS = 360;
 
-  /** The per-second rates recorded at each point. */
+  /** The values recorded at each point. */
   public enum Measure {
+    // Rates per second.
     READS,
     WRITES,
     RECEIVED_BYTES,
-    SENT_BYTES
+    SENT_BYTES,
+    // Counts per interval, because a low rate would be rounded to 0.
+    HITS,
+    MISSES,
+    EVICTIONS,
+    // The value at the end of the interval.
+    MEMORY_BYTES
   }
 
   private static final int MEASURES = Measure.values().length;
 
-  /** One ring buffer per measure, indexed by interval number modulo {@link #POINTS}. */
-  private final long[][] perSecond = new long[MEASURES][POINTS];
+  /**
+   * One ring buffer per measure, indexed by interval number modulo {@link #POINTS}. A float is
+   * exact enough for a chart, and half as large as a long.
+   */
+  private final float[][] values = new float[MEASURES][POINTS];
 
   private final long[] counted = new long[MEASURES];
   private final boolean[] reads;
   private final boolean[] writes;
+  private LongSupplier memoryBytes = () -> 0;
   private long latest = -1;
   private long sampledAtMs;
 
@@ -43,12 +56,16 @@ public final class RecentStats {
     }
   }
 
+  public void setMemoryGauge(LongSupplier usedBytes) {
+    memoryBytes = usedBytes;
+  }
+
   /**
    * Records a data point once per interval.
    *
    * @param calls the cumulative call count of each command
    */
-  void sample(long monotonicMs, long[] calls, NetworkStats traffic) {
+  void sample(long monotonicMs, long[] calls, NetworkStats traffic, KeyspaceStats keys) {
     long interval = monotonicMs / EVERY_MS;
     if (interval == latest) {
       return;
@@ -60,13 +77,20 @@ public final class RecentStats {
     }
     current[Measure.RECEIVED_BYTES.ordinal()] = traffic.receivedBytes();
     current[Measure.SENT_BYTES.ordinal()] = traffic.sentBytes();
+    current[Measure.HITS.ordinal()] = keys.hits();
+    current[Measure.MISSES.ordinal()] = keys.misses();
+    current[Measure.EVICTIONS.ordinal()] = keys.evictedKeys();
     if (latest >= 0) {
       // Fill in the intervals that were missed while the thread was stalled.
       long first = Math.max(latest + 1, interval - POINTS + 1);
       for (int i = 0; i < MEASURES; i++) {
-        long rate = Math.max(0, current[i] - counted[i]) * 1000 / (monotonicMs - sampledAtMs);
+        float perMs = Math.max(0, current[i] - counted[i]) / (float) (monotonicMs - sampledAtMs);
+        float value =
+            i == Measure.MEMORY_BYTES.ordinal()
+                ? memoryBytes.getAsLong()
+                : perMs * (i < Measure.HITS.ordinal() ? 1000 : EVERY_MS);
         for (long point = first; point <= interval; point++) {
-          perSecond[i][(int) (point % POINTS)] = rate;
+          values[i][(int) (point % POINTS)] = value;
         }
       }
     }
@@ -84,7 +108,8 @@ public final class RecentStats {
   public long[] points(Measure measure) {
     long[] points = new long[POINTS];
     for (int i = 0; i < POINTS; i++) {
-      points[i] = perSecond[measure.ordinal()][(int) Math.floorMod(latest + 1 + i, (long) POINTS)];
+      points[i] =
+          Math.round((double) values[measure.ordinal()][Math.floorMod(latest + 1 + i, POINTS)]);
     }
     return points;
   }

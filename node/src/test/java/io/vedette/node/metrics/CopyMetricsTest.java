@@ -78,12 +78,12 @@ class CopyMetricsTest {
     List<CopyStatsSnapshot> copies = List.of(copy("", "master").metricOnly("memory_limit", 304));
     DiskSpaceHistory disk = new DiskSpaceHistory();
     List.of(9, 9, 2, 9, 9, 9, 8).forEach(disk::add);
-    assertThat(NodeStatsJson.of(copies, disk)).contains("\"limitBytes\":304", "[2,8]");
+    assertThat(NodeStatsJson.of(copies, disk, 0)).contains("\"limitBytes\":304", "[2,8]");
 
     for (int ms = 0; ms < 3_660_000; ms += DiskSpaceHistory.SAMPLE_EVERY_MS) {
       disk.add(5);
     }
-    assertThat(NodeStatsJson.of(copies, disk)).contains("[" + "5,".repeat(60) + "5]");
+    assertThat(NodeStatsJson.of(copies, disk, 0)).contains("[" + "5,".repeat(60) + "5]");
   }
 
   @Test

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.node.stats.RecentStats.Measure;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.store.command.ClientKind;
+import io.vedette.store.keyspace.Keyspace;
+import io.vedette.store.keyspace.KeyspaceStats;
 import java.util.Arrays;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class RecentStatsTest {
@@ -13,12 +16,13 @@ class RecentStatsTest {
 
   private final long[] calls = new long[TABLE.size()];
   private final NetworkStats traffic = new NetworkStats();
+  private final KeyspaceStats keys = new Keyspace(1, new Random(1), (_, _) -> {}).stats();
   private final RecentStats use = new RecentStats(TABLE);
   private long nowMs = 123_450_000;
 
   private void pass(int ms) {
     nowMs += ms;
-    use.sample(nowMs, calls, traffic);
+    use.sample(nowMs, calls, traffic, keys);
   }
 
   private void call(String command, int times) {
@@ -45,6 +49,18 @@ class RecentStatsTest {
     assertThat(last(Measure.WRITES, 3)).containsExactly(0, 300, 100);
     assertThat(last(Measure.RECEIVED_BYTES, 2)).containsExactly(25_000, 0);
     assertThat(last(Measure.SENT_BYTES, 2)).containsExactly(0, 2_000);
+  }
+
+  @Test
+  void keepsRareEvictionsAndTheMemoryOfEachInterval() {
+    pass(0);
+    keys.evictedKeys = 3;
+    use.setMemoryGauge(() -> 1L << 40);
+    pass(RecentStats.EVERY_MS + 90);
+    use.setMemoryGauge(() -> 500);
+    pass(RecentStats.EVERY_MS);
+    assertThat(last(Measure.EVICTIONS, 2)).containsExactly(3, 0);
+    assertThat(last(Measure.MEMORY_BYTES, 3)).containsExactly(0, 1L << 40, 500);
   }
 
   @Test

@@ -89,7 +89,8 @@ public final class ShardCore {
     if (!scripts.isPaused()) {
       expiry.tick();
     }
-    copy.stats().sample(copy.clock().monotonicMs(), copy.ticks().coveredTicks());
+    copy.stats()
+        .sample(copy.clock().monotonicMs(), copy.ticks().coveredTicks(), copy.keyspace().stats());
     blocking.tick();
     pause.tick();
   }

@@ -163,6 +163,7 @@ public final class MemorySubsystem implements Subsystem {
     this.scriptPaused = scriptPaused;
     this.limit = new MaxMemoryEnforcer(own, share, copy, stream);
     share.joined();
+    copy.stats().recent().setMemoryGauge(limit::usedBytes);
     copy.commands()
         .registerLazily(
             CommandCategory.ADMIN, all -> MemoryCommands.register(all, process, this::memoryStats));
