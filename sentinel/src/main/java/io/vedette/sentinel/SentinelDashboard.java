@@ -128,6 +128,7 @@ final class SentinelDashboard implements DashboardSource {
     json.put("at", viewer.at());
     json.put("user", viewer.user());
     json.put("mayHandOver", viewer.mayHandOver());
+    json.put("mayResize", viewer.mayResize());
     json.put("maySeeCommands", viewer.maySeeCommands());
     json.put("nowMs", System.currentTimeMillis());
     json.putAll(stats);
@@ -138,22 +139,10 @@ final class SentinelDashboard implements DashboardSource {
     json.put("use", known);
     json.put("service", service.toJson(MonotonicClock.nowMs()));
     json.put("marks", history.marksSince(System.currentTimeMillis() - ServiceHistory.SPAN_MS));
-    json.put("events", history.events());
-    json.put("failovers", history.latest().stream().map(SentinelDashboard::failover).toList());
+    FailoverHistory.Page page = history.pageUntil(viewer.untilMs());
+    json.put("events", page.events());
+    json.put("olderEventsMs", page.olderMs().orElse(null));
     return json;
-  }
-
-  private static Map<String, Object> failover(FailoverHistory.Failover failover) {
-    return Map.of(
-        "title",
-        failover.title(),
-        "atMs",
-        failover.atMs(),
-        "steps",
-        failover.steps().stream()
-            .map(
-                step -> Map.of("afterMs", step.afterMs(), "text", step.text(), "turn", step.turn()))
-            .toList());
   }
 
   @Override

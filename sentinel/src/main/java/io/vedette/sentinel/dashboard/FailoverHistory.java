@@ -4,61 +4,56 @@ import io.vedette.control.message.ClusterChange;
 import io.vedette.control.message.Outage;
 import io.vedette.sentinel.history.ChangeHistory;
 import io.vedette.sentinel.history.HistoryEntry;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** Presents the newest part of the {@link ChangeHistory} to the dashboard. Thread-safe. */
+/** Presents the {@link ChangeHistory} to the dashboard. Thread-safe. */
 public record FailoverHistory(ChangeHistory history) {
-  static final int MAX_ENTRIES = 20;
-  private static final int MAX_MARKS = 200;
+  /** Each kind has its own limit, so that stalls or routine changes do not hide a failover. */
+  static final int MAX_EVENTS_PER_KIND = 25;
+
+  private static final int MAX_MARKS_PER_KIND = 100;
 
   /**
-   * One step of a failover.
+   * A part of the history.
    *
-   * @param turn whether this step switches clients to the new master
+   * @param events JSON objects, newest first
+   * @param olderMs the time of the newest entry that was left out, at which the next page starts
    */
-  public record Step(long afterMs, String text, boolean turn) {}
+  public record Page(List<Map<String, Object>> events, Optional<Long> olderMs) {}
 
-  /** A change of master, with the time of its first step. */
-  public record Failover(String title, long atMs, List<Step> steps) {}
-
-  /** Returns the changes of master, newest first. */
-  public List<Failover> latest() {
-    return history.entries().reversed().stream()
-        .filter(entry -> entry.change().kind().changesMaster())
-        .limit(MAX_ENTRIES)
-        .map(FailoverHistory::failover)
-        .toList();
-  }
-
-  /** Returns the changes of all kinds as JSON objects, newest first. */
-  public List<Map<String, Object>> events() {
-    return newest(MAX_ENTRIES).stream().map(FailoverHistory::event).toList();
+  /** Returns the newest entries of each kind up to this Unix time. */
+  public Page pageUntil(long unixMs) {
+    Predicate<HistoryEntry> isWithinLimit = firstOfEachKind(MAX_EVENTS_PER_KIND);
+    Map<Boolean, List<HistoryEntry>> byShown =
+        history.entries().reversed().stream()
+            .filter(entry -> entry.atMs() <= unixMs)
+            // One commit can exceed the limit, and the next page must start at an earlier time.
+            .collect(
+                Collectors.partitioningBy(
+                    entry -> isWithinLimit.test(entry) || entry.atMs() == unixMs));
+    return new Page(
+        byShown.get(true).stream().map(FailoverHistory::event).toList(),
+        byShown.get(false).stream().findFirst().map(HistoryEntry::atMs));
   }
 
   /** Returns the events for the charts' time axis as JSON objects, newest first. */
   public List<Map<String, Object>> marksSince(long unixMs) {
-    return newest(MAX_MARKS).stream()
+    return history.entries().reversed().stream()
         .filter(entry -> entry.outage().map(Outage::endMs).orElse(entry.atMs()) >= unixMs)
+        .filter(firstOfEachKind(MAX_MARKS_PER_KIND))
         .map(FailoverHistory::mark)
         .toList();
   }
 
-  /** Stalls and flushes get at most a quarter each, so that they do not hide a failover. */
-  private List<HistoryEntry> newest(int maxEntries) {
+  private static Predicate<HistoryEntry> firstOfEachKind(int limit) {
     Map<ClusterChange.Kind, Integer> counts = new EnumMap<>(ClusterChange.Kind.class);
-    List<HistoryEntry> shown = new ArrayList<>();
-    for (HistoryEntry entry : history.entries().reversed()) {
-      ClusterChange.Kind kind = entry.change().kind();
-      if (shown.size() < maxEntries
-          && (!kind.isIncident() || counts.merge(kind, 1, Integer::sum) <= maxEntries / 4)) {
-        shown.add(entry);
-      }
-    }
-    return shown;
+    return entry -> counts.merge(entry.change().kind(), 1, Integer::sum) <= limit;
   }
 
   private static Map<String, Object> mark(HistoryEntry entry) {
@@ -70,27 +65,15 @@ public record FailoverHistory(ChangeHistory history) {
     return json;
   }
 
-  private static Failover failover(HistoryEntry entry) {
-    return new Failover(
-        entry.change().subject() + ": " + entry.change().description(),
-        entry.atMs() - entry.noMasterMs().orElse(0),
-        steps(entry));
-  }
-
   private static Map<String, Object> event(HistoryEntry entry) {
+    List<ClusterChange.Step> steps = entry.change().explanation().steps();
     Map<String, Object> json = new LinkedHashMap<>(entry.fields());
     json.put(
         "steps",
-        steps(entry).stream()
-            .map(it -> Map.of("afterMs", it.afterMs, "text", it.text, "turn", it.turn))
+        steps.stream()
+            .map(it ->
+                Map.of("afterMs", it.afterMs(), "text", it.text(), "turn", it == steps.getLast()))
             .toList());
     return json;
-  }
-
-  private static List<Step> steps(HistoryEntry entry) {
-    List<ClusterChange.Step> steps = entry.change().explanation().steps();
-    return steps.stream()
-        .map(it -> new Step(it.afterMs(), it.text(), it.equals(steps.getLast())))
-        .toList();
   }
 }

@@ -1,7 +1,6 @@
 package io.vedette.sentinel.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import io.vedette.control.message.ClusterChange;
 import io.vedette.control.message.ClusterChange.Explanation;
@@ -10,7 +9,11 @@ import io.vedette.control.message.ClusterChange.Step;
 import io.vedette.protocol.topology.TopologyVersion;
 import io.vedette.sentinel.history.ChangeHistory;
 import io.vedette.sentinel.history.HistoryEntry;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FailoverHistoryTest {
@@ -29,24 +32,32 @@ class FailoverHistoryTest {
   }
 
   @Test
-  void listsFailoversInQuickSuccessionWithTheirOwnSteps() {
+  void listsTheNewestFirstWithCausesAndSteps() {
     add(1_250, Kind.FAILOVER, "a -> b");
     add(2_000, Kind.HANDOVER, "b -> a");
-    assertThat(view.latest())
-        .extracting(FailoverHistory.Failover::title, FailoverHistory.Failover::atMs)
-        .containsExactly(tuple("shard-0: b -> a", 1_750L), tuple("shard-0: a -> b", 1_000L));
-    assertThat(view.latest().getLast().steps())
-        .extracting(FailoverHistory.Step::afterMs, FailoverHistory.Step::turn)
-        .containsExactly(tuple(0L, false), tuple(250L, true));
+    FailoverHistory.Page page = view.pageUntil(Long.MAX_VALUE);
+    assertThat(page.events()).extracting("change").containsExactly("b -> a", "a -> b");
+    assertThat(page.events().getLast())
+        .containsEntry("kind", "failover")
+        .containsEntry("cause", "a crash")
+        .containsEntry(
+            "steps",
+            List.of(
+                Map.of("afterMs", 0L, "text", "down", "turn", false),
+                Map.of("afterMs", 250L, "text", "switched", "turn", true)));
+    assertThat(page.olderMs()).isEmpty();
   }
 
   @Test
-  void listsOtherChangesOnlyAsEvents() {
-    add(1_000, Kind.VOTER, "c excluded");
-    assertThat(view.latest()).isEmpty();
-    assertThat(view.events().getFirst())
-        .containsEntry("kind", "voter")
-        .containsEntry("cause", "a crash");
+  void routineChangesDoNotDisplaceAFailover() {
+    add(0, Kind.FAILOVER, "a -> b");
+    for (int i = 1; i <= 100; i++) {
+      add(i, Kind.VOTER, "c excluded");
+    }
+    assertThat(view.pageUntil(Long.MAX_VALUE).events())
+        .hasSize(FailoverHistory.MAX_EVENTS_PER_KIND + 1)
+        .extracting("kind")
+        .endsWith("voter", "failover");
   }
 
   @Test
@@ -59,11 +70,18 @@ class FailoverHistoryTest {
   }
 
   @Test
-  void limitsTheNumberOfEntries() {
-    for (int i = 0; i < 3 * FailoverHistory.MAX_ENTRIES; i++) {
-      add(i, Kind.FAILOVER, "a -> node-" + i);
+  void thePagesReachEveryEntryEvenIfManyHaveTheSameTime() {
+    for (int i = 0; i < 200; i++) {
+      add(i < 100 ? i : 100, Kind.VOTER, "change " + i);
     }
-    assertThat(view.latest()).hasSize(FailoverHistory.MAX_ENTRIES).hasSameSizeAs(view.events());
-    assertThat(view.latest().getFirst().title()).endsWith("node-59");
+    Set<Object> seen = new HashSet<>();
+    Optional<Long> untilMs = Optional.of(Long.MAX_VALUE);
+    for (int pages = 0; pages < 10 && untilMs.isPresent(); pages++) {
+      FailoverHistory.Page page = view.pageUntil(untilMs.get());
+      page.events().forEach(event -> seen.add(event.get("change")));
+      untilMs = page.olderMs();
+    }
+    assertThat(untilMs).isEmpty();
+    assertThat(seen).hasSize(200);
   }
 }

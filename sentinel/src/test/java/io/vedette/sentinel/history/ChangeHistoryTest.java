@@ -24,6 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ChangeHistoryTest {
   private final ChangeHistory history = new ChangeHistory();
@@ -81,7 +83,7 @@ class ChangeHistoryTest {
     }
     new HistoryFile(dir.resolve("history"), history).update();
     assertThat(reload()).isEqualTo(history.entries()).hasSize(2 + ChangeHistory.MAX_INCIDENTS);
-    assertThat(new FailoverHistory(history).events())
+    assertThat(new FailoverHistory(history).pageUntil(Long.MAX_VALUE).events())
         .extracting(it -> it.get("kind"))
         .endsWith("stall", "flush", "voter");
   }
@@ -97,6 +99,40 @@ class ChangeHistoryTest {
     assertThat(history.entries().getFirst().summary())
         .isEqualTo(
             "sent by  me; to undo it, run 'vedette restore' with --until 1970-01-01T00:00:59Z");
+  }
+
+  @Test
+  void aFlushTakesItsClientFromAnyShardAndItsTimeFromTheFirst() {
+    List.of(
+            new Incident(60_000, "shard-0", "FLUSHALL", Incident.UNKNOWN_CLIENT),
+            new Incident(60_020, "shard-1", "FLUSHALL", "sent by h:1"),
+            new Incident(60_040, "shard-2", "FLUSHALL", Incident.UNKNOWN_CLIENT))
+        .forEach(it -> history.add(HistoryEntry.ofIncident(it, true)));
+    assertThat(history.entries())
+        .extracting(HistoryEntry::summary)
+        .containsExactly(
+            "sent by h:1; to undo it, run 'vedette restore' with --until 1970-01-01T00:00:59Z");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "58000, shard-0, '', shard-0 was busy for 2.5 s with EVAL",
+    "61000, shard-0, '', shard-0 was busy for 2.5 s with EVAL",
+    "57000, shard-0, '', no known cause",
+    "64000, shard-0, '', no known cause",
+    "61000, shard-1, '', no known cause",
+    "61000, shard-0, node-1 is down, node-1 is down"
+  })
+  void aStallOfTheSameShardAndTimeExplainsAnOutage(
+      long stallMs, String shard, String observed, String expected) {
+    Outage outage =
+        new Outage(List.of("proxy-1"), 60_000, 3_000, List.of("shard-0"), 0, 3_000, "", true);
+    history.add(HistoryEntry.ofOutage(outage, observed, true));
+    history.add(incident(stallMs, shard, "busy for 2.5 s with EVAL"));
+    assertThat(history.entries())
+        .filteredOn(it -> it.outage().isPresent())
+        .singleElement()
+        .satisfies(it -> assertThat(it.summary()).startsWith(expected));
   }
 
   @Test

@@ -32,10 +32,6 @@ public record ClusterChange(
       return this == STALL || this == FLUSH;
     }
 
-    public boolean changesMaster() {
-      return this == FAILOVER || this == HANDOVER;
-    }
-
     public String label() {
       return name().toLowerCase(Locale.ROOT);
     }

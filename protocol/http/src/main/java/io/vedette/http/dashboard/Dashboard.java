@@ -7,6 +7,7 @@ import io.vedette.http.WebRoutes;
 import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.EscapedText;
 import io.vedette.protocol.topology.DatabaseSize;
 import java.io.IOException;
 import java.io.InputStream;
@@ -118,11 +119,14 @@ public final class Dashboard {
   }
 
   private static DashboardViewer viewer(String at, WebRequest request) {
+    String until = request.parameters().getOrDefault("until", "");
     return new DashboardViewer(
         at,
-        request.user().map(User::name).orElse(""),
+        request.user().map(User::name).map(EscapedText::of).orElse(""),
         may(request, FAILOVER, "SENTINEL", "FAILOVER", ""),
-        maySeeKeys(request));
+        maySeeKeys(request),
+        may(request, RESHARD, "SENTINEL", "RESHARD", ""),
+        until.matches("\\d{1,18}") ? Long.parseLong(until) : Long.MAX_VALUE);
   }
 
   /** Whether the response may contain key names or the arguments of commands. */

@@ -72,7 +72,7 @@ public final class DashboardQueries implements DashboardSource {
   public static WebResponse ofChange(String answer) {
     return answer.equals("OK")
         ? WebResponse.text(200, "change started")
-        : WebResponse.text(409, answer.substring(answer.indexOf(' ') + 1));
+        : WebResponse.text(409, answer.replaceFirst("^\\S+ (CONFIG SET failed \\(.*?\\) - )?", ""));
   }
 
   @Override

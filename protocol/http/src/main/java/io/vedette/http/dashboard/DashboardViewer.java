@@ -1,7 +1,5 @@
 package io.vedette.http.dashboard;
 
-import java.util.List;
-
 /**
  * Describes the user who views the dashboard, and that user's permissions.
  *
@@ -9,23 +7,39 @@ import java.util.List;
  * @param user the name of the logged-in user; empty if there is none
  * @param mayHandOver whether the user may run {@code SENTINEL FAILOVER}
  * @param maySeeCommands whether the user may run {@code SLOWLOG GET}, which reveals keys and values
+ * @param mayResize whether the user may run {@code SENTINEL RESHARD}
+ * @param untilMs the Unix time of the newest history entries that the user wants to see
  */
-public record DashboardViewer(String at, String user, boolean mayHandOver, boolean maySeeCommands) {
+public record DashboardViewer(
+    String at,
+    String user,
+    boolean mayHandOver,
+    boolean maySeeCommands,
+    boolean mayResize,
+    long untilMs) {
   private static final String YES = "yes";
-  private static final int FIELDS = 4;
 
   /** Encodes the viewer for a query to another process. */
   String text() {
-    return String.join("\n", at, user, mayHandOver ? YES : "", maySeeCommands ? YES : "");
+    return String.join(
+        "\n",
+        at,
+        user,
+        mayHandOver ? YES : "",
+        maySeeCommands ? YES : "",
+        mayResize ? YES : "",
+        Long.toString(untilMs));
   }
 
-  /** Parses the result of {@link #text}, ignoring fields that later releases append. */
+  /** Parses the result of {@link #text}. Release 0.10 sends and reads only four fields. */
   static DashboardViewer of(String text) {
-    List<String> fields = List.of(text.split("\n", -1));
-    if (fields.size() < FIELDS) {
-      throw new IllegalArgumentException("invalid dashboard viewer: " + text);
-    }
+    String[] fields = text.split("\n", -1);
     return new DashboardViewer(
-        fields.get(0), fields.get(1), fields.get(2).equals(YES), fields.get(3).equals(YES));
+        fields[0],
+        fields[1],
+        fields[2].equals(YES),
+        fields[3].equals(YES),
+        fields.length > 4 && fields[4].equals(YES),
+        fields.length > 5 ? Long.parseLong(fields[5]) : Long.MAX_VALUE);
   }
 }

@@ -19,11 +19,17 @@ function fill(element, attributes, children) {
   return element;
 }
 
-/** Changes only what is different, so that focus, selection and what somebody opened stay. */
+/**
+ * Changes only what is different, so that the focus, the selection and the open details stay. An element with a data-key is reused only
+ * for a child with the same key.
+ */
 export function show(parent, children) {
+  const keyOf = node => node.dataset?.key;
+  const keys = new Set(children.map(keyOf));
+  [...parent.children].filter(old => keyOf(old) && !keys.has(keyOf(old))).forEach(old => old.remove());
   children.forEach((child, i) => {
     const old = parent.childNodes[i];
-    if (!old) parent.append(child);
+    if (!old || keyOf(old) !== keyOf(child)) parent.insertBefore(child, old ?? null);
     else if (old.nodeName !== child.nodeName) old.replaceWith(child);
     else if (old.nodeType === Node.TEXT_NODE) {
       if (old.data !== child.data) old.data = child.data;

@@ -1,66 +1,71 @@
 import {bar, bytes, chart, make, number, show, span} from './draw.js';
-import {changes} from './history.js';
+import {showHistory} from './history.js';
 
 const EVERY_MS = 1000;
 const SLOW_EVERY_MS = 3000;
-const PATIENCE_MS = 4000;
+const TIMEOUT_MS = 4000;
+const EDIT_KEPT_MS = 5000;
 const SLOW_SHOWN = 10;
 const STALLS_SHOWN = 3;
 const STALL_MICROS = 1e6;
 const HOT_KEYS_SHOWN = 5;
 const LONG_COMMAND = 140;
-const MEASURES = ['reads', 'writes', 'received', 'sent'];
+const MEASURES = ['reads', 'writes', 'received', 'sent', 'hits', 'misses', 'evictions'];
 const at = id => document.getElementById(id);
+const sum = numbers => numbers.reduce((total, each) => total + each, 0);
+const noun = (count, name) => count + ' ' + name + (count === 1 ? '' : 's');
 
-/** Per-second rates of all nodes, kept in the browser because a node's history is lost when it stops. */
+/** The sums of all nodes, kept in the browser because a node's history is lost when it stops. */
 const past = {interval: 0, everyMs: 0, nodes: 0};
 
 function remember(news) {
-  // During an upgrade, the nodes of release 0.8 have a shorter interval and are left out.
-  const everyMs = Math.max(past.everyMs, ...Object.values(news.use).map(node => node.everyMs));
-  const nodes = Object.values(news.use).filter(node => node.everyMs === everyMs);
+  const nodes = Object.values(news.use);
   if (!nodes.length) return;
   // A node that answers late brings its past with it.
-  if (everyMs !== past.everyMs || nodes.length > past.nodes) Object.assign(past, {interval: 0, nodes: nodes.length});
-  past.everyMs = everyMs;
+  if (nodes.length > past.nodes) Object.assign(past, {interval: 0, everyMs: nodes[0].everyMs, nodes: nodes.length});
   const interval = Math.floor(news.nowMs / past.everyMs);
   const added = past.interval ? interval - past.interval : Infinity;
   for (const measure of MEASURES) {
-    const sums = nodes[0][measure].map((_, i) => nodes.reduce((sum, node) => sum + node[measure][i], 0));
-    const kept = past[measure] || [];
-    past[measure] = added >= sums.length ? sums : kept.slice(added).concat(added ? sums.slice(-added) : []);
+    // A node of release 0.10 sends no hits, misses or evictions.
+    const sums = nodes[0].reads.map((_, i) => sum(nodes.map(node => node[measure]?.[i] ?? 0)));
+    past[measure] = added >= sums.length ? sums : past[measure].slice(added).concat(added ? sums.slice(-added) : []);
   }
   past.interval = interval;
+  past.hitPercent = past.hits.map((hits, i) => hits + past.misses[i] ? 100 * hits / (hits + past.misses[i]) : null);
 }
 
 /** Returns the time since the first sample, in whole minutes from 2 to 60. */
 function spanWithData(service) {
-  const first = service?.clients.findIndex(count => count !== null) ?? -1;
+  const first = service.clients.findIndex(count => count !== null);
   const ageMs = first < 0 ? 0 : (service.clients.length - first) * service.everyMs;
-  return service ? Math.min(60, Math.max(2, Math.ceil(ageMs / 60000))) * 60000 : 3600000;
+  return Math.min(60, Math.max(2, Math.ceil(ageMs / 60000))) * 60000;
 }
 
-/** A sentinel of release 0.8 sends no marks and no service history, and such a node no disk space. */
 function charts(news) {
   remember(news);
   const axis = {
     nowMs: news.nowMs,
     spanMs: Number(at('span').value) || spanWithData(news.service),
-    marks: (news.marks ?? news.failovers).map(({atMs, durationMs, text, title}) =>
-      ({agoMs: news.nowMs - atMs, durationMs, text: new Date(atMs).toLocaleTimeString() + ' ' + (text ?? title)}))};
+    marks: news.marks.map(({atMs, durationMs, text}) =>
+      ({agoMs: news.nowMs - atMs, durationMs, text: new Date(atMs).toLocaleTimeString() + ' ' + text}))};
   const plot = (id, source, names, format, summarize) => show(at(id), source
     ? chart(Object.entries(names).map(([name, field]) => ({name, points: source[field]})), source.everyMs, format, axis, summarize)
     : [make('p', {class: 'quiet'}, 'No metrics received yet')]);
   const perSecond = format => value => format(value) + '/s';
   const rates = past.interval ? past : undefined;
-  const [fullest, node] = Object.entries(news.use).filter(([, node]) => node.disk)
-    .sort(([, one], [, other]) => one.disk.freeBytes.at(-1) - other.disk.freeBytes.at(-1))[0] ?? [];
+  const nodes = Object.entries(news.use).map(([name, node]) => ({name, ...node}));
+  const [fullest] = nodes.toSorted((one, other) => one.disk.freeBytes.at(-1) - other.disk.freeBytes.at(-1));
+  const [largest] = nodes.filter(node => node.memoryBytes).sort((one, other) => other.usedBytes - one.usedBytes);
+  const used = largest && {...largest, points: [...largest.memoryBytes.slice(0, -1).map(point => point || null), largest.usedBytes]};
   plot('latency', news.service, {p50: 'p50Micros', p99: 'p99Micros'}, micros => span(micros / 1000));
-  plot('errors', news.service, {'failed in total': 'failedCommands'}, number, points => points.reduce((sum, count) => sum + count, 0));
+  plot('errors', news.service, {'failed in total': 'failedCommands'}, number, sum);
   plot('clients', news.service, {connected: 'clients'}, number);
   plot('commands', rates, {reads: 'reads', writes: 'writes'}, perSecond(number));
   plot('network', rates, {received: 'received', sent: 'sent'}, perSecond(bytes));
-  plot('disk', node?.disk, {[fullest]: 'freeBytes'}, bytes);
+  plot('hits', rates, {'of key lookups': 'hitPercent'}, percent => Number(percent.toFixed(1)) + '%');
+  plot('used', used, {[used?.name]: 'points'}, bytes);
+  plot('evictions', rates, {'keys in total': 'evictions'}, number, sum);
+  plot('disk', fullest?.disk, {[fullest?.name]: 'freeBytes'}, bytes);
 }
 
 function memory(news) {
@@ -68,24 +73,28 @@ function memory(news) {
   show(at('memory'), nodes.map(({name}) => {
     const node = news.use[name];
     if (!node) return make('li', {}, make('b', {}, name), make('span', {class: 'quiet'}, 'not responding'), bar(0));
-    const limit = node.limitBytes ?? node.maxBytes;
+    const limit = node.limitBytes;
     const part = limit ? node.usedBytes / limit : 0;
     return make('li', {},
       make('b', {}, name),
       make('span', {}, bytes(node.usedBytes), make('small', {}, limit ? ' of ' + bytes(limit) : ' of data')),
       bar(part, part > 0.9 ? 'tight' : ''),
       make('small', {}, 'RSS ' + bytes(node.residentBytes) + ' of ' + bytes(node.machineBytes) + ' RAM',
-        node.disk ? ', ' + bytes(node.disk.freeBytes.at(-1)) + ' free on disk' : '',
+        ', ' + bytes(node.disk.freeBytes.at(-1)) + ' free on disk',
         node.evictedKeys ? ', ' + number(node.evictedKeys) + ' keys evicted' : ''));
   }));
 }
 
-function copy(shard, copy, use) {
+function copy(news, shard, copy) {
+  const use = news.use[copy.node]?.copies[shard.name];
   const isMaster = copy.node === shard.master;
-  const kind = copy.down ? 'down' : copy.trouble || use?.isAlone ? 'warn' : isMaster ? 'master' : 'replica';
+  // In a handover or a reshard, a copy briefly has no lease or link. The sentinel reports a problem if that lasts.
+  const hasProblem = news.problems.some(({severity, subject}) => severity === 'critical' || [shard.name, copy.node].includes(subject));
+  const trouble = hasProblem ? copy.trouble : copy.trouble && (isMaster ? 'master, getting ready' : 'connecting');
+  const kind = copy.down ? 'down' : hasProblem && (trouble || use?.isAlone) ? 'warn' : isMaster ? 'master' : 'replica';
   const lag = copy.lag > 0 ? bytes(copy.lag) + ' behind' : 'in sync';
-  const text = copy.down ? (isMaster ? 'master, down' : 'down')
-    : copy.trouble || (isMaster ? shard.doing || 'master' : lag);
+  const text = copy.down ? (isMaster ? 'master, down' : 'down') : isMaster && shard.doing ? 'changing master'
+    : trouble || (isMaster ? 'master' : lag);
   return make('li', {class: kind}, make('b', {}, copy.node), make('span', {}, text,
     use?.lostWrites ? make('small', {title: 'Use vedette lost-writes to inspect or replay them'},
       ', ' + number(use.lostWrites) + ' lost writes saved') : undefined,
@@ -96,7 +105,7 @@ function copy(shard, copy, use) {
 }
 
 function shards(news) {
-  const rules = news.placementRules ?? [];
+  const rules = news.placementRules;
   at('together').hidden = rules.length === 0;
   at('together').textContent = `Keys kept together: ${rules.join(', ')}`;
   const order = news.processes.map(process => process.name);
@@ -104,34 +113,38 @@ function shards(news) {
     const master = news.use[shard.master]?.copies[shard.name];
     const facts = master
       ? [number(master.keys) + ' keys', bytes(master.usedBytes), number(master.perSecond) + '/s',
-        ...Object.entries(master.backlogMs ?? {}).map(([job, ms]) => job.replace('_', ' ') + ' backlog ' + span(ms))].join(' · ')
+        ...Object.entries(master.backlogMs).map(([job, ms]) => job.replace('_', ' ') + ' backlog ' + span(ms))].join(' · ')
       : 'slots ' + shard.slots;
     const symptoms = [
       shard.p99Micros && 'p99 ' + span(shard.p99Micros / 1000),
       shard.oldestWaitMs >= 1000 && 'a command waits for ' + span(shard.oldestWaitMs),
       shard.failedCommands && number(shard.failedCommands) + ' failed so far'].filter(Boolean);
     const copies = [...shard.copies].sort((one, other) => order.indexOf(one.node) - order.indexOf(other.node));
-    return make('li', {},
+    return make('li', {'data-key': shard.name},
       make('h3', {}, shard.name),
       make('p', {class: 'quiet'}, [facts, ...symptoms].join(' · ')),
-      news.mayHandOver ? make('button', {type: 'button', 'data-shard': shard.name, disabled: Boolean(shard.doing) && 'disabled',
+      // The attribute 'disabled' would take the focus away.
+      news.mayHandOver ? make('button', {'data-shard': shard.name, 'aria-disabled': Boolean(shard.doing),
         'aria-label': 'Hand over ' + shard.name + ' to a replica'}, 'Hand over') : undefined,
-      make('ul', {'aria-label': 'copies of ' + shard.name}, copies.map(each =>
-        copy(shard, each, news.use[each.node]?.copies[shard.name]))));
+      make('ul', {'aria-label': 'copies of ' + shard.name}, copies.map(each => copy(news, shard, each))));
   }));
 }
 
-/** Not drawn anew while somebody is about to change it. */
+let editedAtMs = 0;
+
+/** An edit outlasts the focus briefly, because a phone's browser drops the focus before the button is pressed. */
 function size(news) {
-  const now = {shards: news.shards.length, replicas: news.replicas};
-  if (!news.mayHandOver || now.replicas === undefined || at('size').contains(document.activeElement)) return;
-  show(at('size'), Object.entries(now).map(([name, value]) => make('label', {}, name,
-    make('input', {type: 'number', min: name === 'shards' ? 1 : 0, name, value, 'data-now': value}),
-    make('button', {type: 'button', 'data-size': name}, 'Apply'))));
+  for (const field of at('size').querySelectorAll('input')) {
+    // A sentinel of release 0.10 reports only one permission.
+    field.form.hidden = !(news.mayResize ?? news.mayHandOver);
+    const value = String(field.name === 'shards' ? news.shards.length : news.replicas);
+    if (field.defaultValue !== value) field.defaultValue = value;
+    if (!field.form.contains(document.activeElement) && Date.now() - editedAtMs > EDIT_KEPT_MS) field.form.reset();
+  }
 }
 
 function moves(news) {
-  show(at('moves'), (news.moves ?? []).filter(move => move.phase !== 'planned').map(move => make('li', {},
+  show(at('moves'), news.moves.filter(move => move.phase !== 'planned').map(move => make('li', {},
     make('b', {}, move.from + ' → ' + move.to),
     make('span', {}, move.phase + (move.keys ? ', ' + number(move.keys) + ' keys' : ''),
       make('small', {}, ' slots ' + move.slots)),
@@ -166,7 +179,7 @@ function standing(process) {
 function slowCommand(entry, longest) {
   const when = new Date(entry.atMs);
   const text = entry.command;
-  return make('li', {},
+  return make('li', {'data-key': [entry.shard, entry.id, entry.atMs].join(' ')},
     make('span', {class: 'took'}, make('b', {}, span(entry.tookMicros / 1000)), bar(entry.tookMicros / longest)),
     text.length <= LONG_COMMAND ? make('code', {}, text)
       : make('details', {}, make('summary', {}, make('code', {}, text.slice(0, LONG_COMMAND) + '…')),
@@ -186,11 +199,18 @@ function hotKeys(entries) {
     : [make('p', {class: 'quiet'}, 'Run HOTKEYS START METRICS 2 CPU NET to measure them')]);
 }
 
+/** A relative path would keep the credentials of an address such as https://user:password@host/, which fetch refuses. */
+const urlOf = path => new URL(path, location.origin + location.pathname);
+
+async function get(path) {
+  const answer = await fetch(urlOf(path), {signal: AbortSignal.timeout(TIMEOUT_MS)});
+  if (!answer.ok) throw answer;
+  return answer;
+}
+
 async function slow() {
   try {
-    const answer = await fetch('slow.json', {signal: AbortSignal.timeout(PATIENCE_MS)});
-    if (!answer.ok) throw new Error(await answer.text());
-    const entries = Object.values(await answer.json()).flat();
+    const entries = Object.values(await (await get('slow.json')).json()).flat();
     hotKeys(entries);
     const commands = entries.filter(entry => 'command' in entry).sort((one, other) => other.atMs - one.atMs);
     const stalls = commands.filter(entry => !entry.waitedFor && entry.tookMicros >= STALL_MICROS).slice(0, STALLS_SHOWN);
@@ -198,31 +218,33 @@ async function slow() {
     const longest = Math.max(...latest.map(entry => entry.tookMicros));
     show(at('slow'), latest.length ? [make('ul', {}, latest.map(entry => slowCommand(entry, longest)))]
       : [make('p', {class: 'quiet'}, 'No command has exceeded slowlog-log-slower-than')]);
-  } catch (error) {
-    show(at('slow'), [make('p', {class: 'quiet'}, 'Cannot load the slow log: ' + error.message)]);
+  } catch {
+    show(at('slow'), [make('p', {class: 'quiet'}, 'Cannot load the slow log; retrying')]);
   }
 }
 
-/** Groups the items by a key, in the order of their first appearance. */
-function groupsOf(items, keyOf) {
-  const groups = new Map();
-  for (const item of items) groups.set(keyOf(item), [...groups.get(keyOf(item)) ?? [], item]);
-  return [...groups.values()];
+/** Follows causedBy to the problem that has no cause. A sentinel of release 0.10 does not send the field. */
+function rootOf(problem, others) {
+  const cause = others.find(({code, subject}) => code === problem.causedBy?.code && subject === problem.causedBy.subject);
+  return cause ? rootOf(cause, others.filter(other => other !== cause)) : problem;
 }
 
-/** Shows one banner for each cause, with its consequences. A sentinel of release 0.7 sends only sentences. */
+/** Shows one banner for each cause and its effects. Causes of one kind that have no effects share a banner. */
 function problems(news) {
-  const all = (news.problems ?? news.troubles.map(cause => ({cause, severity: 'critical'})))
-    .map((problem, i) => ({...problem, root: news.rootCauses?.[i] ?? problem.code}));
-  show(at('troubles'), groupsOf(all, ({root}) => root).map(related =>
-    make('li', {class: related.some(({severity}) => severity === 'critical') ? 'critical' : 'warning'},
-      groupsOf(related, ({code, remedy}) => code + ' ' + remedy).map(group => {
-        const {code, severity, remedy, root} = group[0];
-        return make('div', {class: code !== root && 'consequence'}, group.map(({cause}) => make('p', {}, cause)),
-          code && make('small', {}, make('code', {}, code), ' (' + severity + '): ' + remedy));
-      }))));
-  if (!all.length) return state('Healthy', 'well');
-  state(all.length + (all.length > 1 ? ' problems' : ' problem'), all.some(({severity}) => severity === 'critical') ? 'bad' : 'warn');
+  const groupsOf = (items, keyOf) => [...Map.groupBy(items, keyOf).values()];
+  const kindOf = related => related.some(({severity}) => severity === 'critical') ? 'critical' : 'warning';
+  const effects = Map.groupBy(news.problems, problem => rootOf(problem, news.problems));
+  const roots = [...effects.keys()];
+  const lines = (related, kind) => groupsOf(related, ({code, remedy}) => code + ' ' + remedy).map(alike =>
+    make('div', {class: kind}, alike.map(({cause}) => make('p', {}, cause)),
+      make('small', {}, make('code', {}, alike[0].code), ' (' + alike[0].severity + '): ' + alike[0].remedy)));
+  show(at('troubles'), groupsOf(roots, root => effects.get(root).length > 1 ? root : root.code).map(causes => {
+    const related = causes.flatMap(root => effects.get(root));
+    return make('li', {class: kindOf(related)}, lines(causes), lines(related.filter(each => !causes.includes(each)), 'consequence'));
+  }));
+  document.title = (roots.length ? '(' + roots.length + ') ' : '') + news.database + ' – Vedette';
+  if (!roots.length) state('Healthy', 'well');
+  else state(noun(roots.length, 'problem'), kindOf(news.problems) === 'critical' ? 'bad' : 'warn');
 }
 
 function state(text, kind) {
@@ -236,65 +258,104 @@ function state(text, kind) {
 
 let slowAskedMs = 0;
 
-async function look() {
-  try {
-    const answer = await fetch('cluster.json', {signal: AbortSignal.timeout(PATIENCE_MS)});
-    if (!answer.ok) throw new Error(await answer.text());
-    const news = await answer.json();
-    const wrong = news.troubles.length;
-    at('database').textContent = news.database;
-    document.title = (wrong ? '(' + wrong + ') ' : '') + news.database + ' – Vedette';
-    show(at('source'), [
-      make('span', {}, 'reported by ' + news.from), make('span', {}, 'epoch ' + news.epoch),
-      make('span', {}, 'backups: ' + (news.backups ?? 'off')),
-      ...(news.site ? [make('span', {}, 'site: ' + news.site)] : []),
-      news.user ? make('span', {}, 'user ' + news.user) : make('a', {href: 'login'}, 'log in')]);
-    problems(news);
-    at('survives').textContent = news.survives?.length ? 'Survives ' + news.survives.join('; ') + '.' : '';
-    charts(news);
-    memory(news);
-    size(news);
-    shards(news);
-    moves(news);
-    show(at('failovers'), changes(news));
-    processes(news);
-    at('main').className = '';
-    if (!news.maySeeCommands) {
-      for (const id of ['slow', 'hot']) show(at(id), [make('p', {class: 'quiet'}, 'Log in as a user with permission to run SLOWLOG GET')]);
-    } else if (Date.now() - slowAskedMs >= SLOW_EVERY_MS) {
-      slowAskedMs = Date.now();
-      slow();
-    }
-  } catch (error) {
-    state('Update failed: ' + error.message.trim(), 'bad');
-    at('main').className = 'old';
-  }
-  setTimeout(look, document.hidden ? 10 * EVERY_MS : EVERY_MS);
-}
+/** The last data, with the browser's time of its arrival. */
+let last;
 
-async function post(path) {
-  try {
-    const answer = await fetch(path, {method: 'POST'});
-    const text = (await answer.text()).trim();
-    if (!answer.ok) alert(text);
-  } catch (error) {
-    alert('The request failed: ' + error.message);
+/** The time of the newest history entries that are shown; empty for the latest ones. */
+let untilMs = '';
+
+function render(news) {
+  at('database').textContent = news.database;
+  show(at('source'), [
+    make('span', {}, 'reported by ' + news.from), make('span', {}, 'epoch ' + news.epoch),
+    make('span', {}, 'backups: ' + (news.backups ?? 'off')),
+    ...(news.site ? [make('span', {}, 'site: ' + news.site)] : []),
+    news.user ? make('span', {}, 'user ' + news.user) : make('a', {href: 'login'}, 'log in')]);
+  at('survives').textContent = news.survives?.length ? 'Survives ' + news.survives.join('; ') + '.' : '';
+  [problems, charts, memory, size, shards, moves, processes].forEach(panel => panel(news));
+  showHistory(at('failovers'), news.events);
+  // Both buttons stay while the user pages, because a button that is hidden loses the focus.
+  at('pages').hidden &&= !news.olderEventsMs;
+  at('older').ariaDisabled = !news.olderEventsMs;
+  at('latest').ariaDisabled = !untilMs;
+  if (!news.maySeeCommands) {
+    for (const id of ['slow', 'hot']) show(at(id), [make('p', {class: 'quiet'}, 'Log in as a user with permission to run SLOWLOG GET')]);
+  } else if (Date.now() - slowAskedMs >= SLOW_EVERY_MS) {
+    slowAskedMs = Date.now();
+    slow();
   }
 }
 
-at('size').addEventListener('click', event => {
-  const name = event.target.dataset.size;
-  if (!name) return;
-  const field = event.target.parentElement.querySelector('input');
-  event.target.blur();
-  if (field.value === field.dataset.now || !confirm('Change the number of ' + name + ' from ' + field.dataset.now + ' to ' + field.value + '?')) return;
-  post('resize?name=' + name + '&value=' + encodeURIComponent(field.value));
+/** Returns a title and an explanation. The health check needs no sentinel, so it shows which side is unreachable. */
+async function explain(failure) {
+  const own = last ? `${last.at} (${location.host})` : location.host;
+  const others = last?.processes.filter(process => process.name !== last.at) ?? [];
+  if (failure.status === 401) return ['Logged out', `${own} refuses your login. `, make('a', {href: 'login'}, 'Log in again.')];
+  if (await get('health').then(() => true, () => false)) {
+    const sentinels = others.filter(({role}) => role === 'sentinel').map(process => process.name + ' at ' + addressOf(process));
+    return ['No sentinel answers', `${own} is running, but no sentinel answers it. Clients may still be served. Run 'vedette status',`
+      + ` and check ${sentinels.join(', ') || 'the sentinels'}.`];
+  }
+  return [(last?.at ?? location.host) + ' is unreachable', `${own}, which serves this dashboard, does not answer. Run 'vedette status',`
+    + ' or open the dashboard of another process', others.filter(({name}) => last.use[name]?.httpPort).map(({name, host}, i) =>
+    [i ? ', ' : ': ', make('a', {href: '//' + addressOf({host, port: last.use[name].httpPort}) + '/'}, name)]), '.'];
+}
+
+async function refresh() {
+  const askedUntilMs = untilMs;
+  let news;
+  try {
+    news = await (await get('cluster.json?until=' + untilMs)).json();
+  } catch (failure) {
+    const [title, ...explanation] = await explain(failure);
+    state(title, 'bad');
+    document.title = title + ' – Vedette';
+    show(at('stale'), [make('span', {}, explanation),
+      make('b', {}, last ? ` The data below is ${span(Date.now() - last.arrivedMs)} old.` : ' No data has arrived yet.')]);
+  }
+  at('stale').hidden = Boolean(news);
+  at('main').className = news ? '' : 'old';
+  if (news && askedUntilMs === untilMs) render(last = {...news, arrivedMs: Date.now()});
+}
+
+function poll() {
+  refresh().finally(() => setTimeout(poll, document.hidden ? 10 * EVERY_MS : EVERY_MS));
+}
+
+async function post(question, path) {
+  if (!confirm(question)) return;
+  const report = (text, kind) => Object.assign(at('outcome'), {textContent: text, className: kind});
+  report('Sending the request…', '');
+  try {
+    const answer = await fetch(urlOf(path), {method: 'POST'});
+    // After a timeout, the sentinel may still carry out the request.
+    if (answer.status >= 500) throw answer;
+    report((answer.ok ? 'Accepted: ' : 'Refused: ') + await answer.text(), answer.ok ? '' : 'bad');
+  } catch {
+    report('The request got no answer. Check whether it has taken effect before you repeat it.', 'bad');
+  }
+}
+
+at('size').addEventListener('input', () => editedAtMs = Date.now());
+
+at('size').addEventListener('submit', event => {
+  event.preventDefault();
+  const {name, value, defaultValue} = event.target.querySelector('input');
+  event.target.reset();
+  if (value === defaultValue) return;
+  post(`Change the number of ${name} from ${defaultValue} to ${value}?`, 'resize?' + new URLSearchParams({name, value}));
 });
 
-at('shards').addEventListener('click', event => {
-  const shard = event.target.dataset.shard;
-  if (!shard || !confirm('Hand ' + shard + ' over to a replica? Commands to this shard will pause briefly.')) return;
-  post('handover?shard=' + encodeURIComponent(shard));
+at('shards').addEventListener('click', ({target}) => {
+  const shard = target.dataset.shard;
+  if (!shard || target.ariaDisabled === 'true') return;
+  post(`Hand ${shard} over to a replica? Commands to this shard will pause briefly.`, 'handover?' + new URLSearchParams({shard}));
 });
 
-look();
+at('pages').addEventListener('click', ({target}) => {
+  if (target.ariaDisabled !== 'false') return;
+  untilMs = target === at('older') ? last.olderEventsMs : '';
+  refresh();
+});
+
+poll();

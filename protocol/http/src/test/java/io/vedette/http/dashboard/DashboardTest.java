@@ -95,6 +95,27 @@ class DashboardTest {
   }
 
   @Test
+  void eachActionFollowsItsOwnPermission() throws AccessRuleException {
+    assertThat(text(ask("/cluster.json", user("on", "nopass", "+sentinel|reshard"))))
+        .contains("mayHandOver=false", "mayResize=true");
+    assertThat(text(ask("/cluster.json", user("on", "nopass", "+sentinel|failover"))))
+        .contains("mayHandOver=true", "mayResize=false");
+  }
+
+  @Test
+  void aUserNameIsDecodedAsUtf8() throws AccessRuleException {
+    String bytes = new String("zoë".getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    User user = new Users().set(bytes, List.of("on", "nopass")).user();
+    assertThat(text(ask("/cluster.json", Optional.of(user)))).contains("user=zoë,");
+  }
+
+  @Test
+  void readsTheViewerThatRelease010Sends() {
+    assertThat(DashboardViewer.of("proxy-1\nada\nyes\n").toString())
+        .contains("user=ada", "mayHandOver=true", "untilMs=" + Long.MAX_VALUE);
+  }
+
+  @Test
   void thePageIsSmallAndLoadsNoExternalResources() {
     int bytes = 0;
     for (String path : List.of("/", "/page.css", "/page.js", "/draw.js", "/history.js")) {
