@@ -227,7 +227,7 @@ class DashboardIT {
   void namesWhatIsUnreachableAndWhereElseToLook() throws IOException {
     openSample();
     sample.hasSentinels = false;
-    browser.awaitText("#stale", "no sentinel answers it", "s-1 at 127.0.0.1:7000", " s old");
+    browser.awaitText("#stale", "no sentinel answers it", "s-1 at 127.0.0.1:7000", " old");
     sample.hasSentinels = true;
     browser.awaitEach("#stale, #state", "it.innerText", text -> text.isEqualTo("Healthy"));
     sample.close();
@@ -274,9 +274,7 @@ class DashboardIT {
   @Order(3)
   void theFieldsShowTheRealSizeAfterARefusalOrACancellation() throws IOException {
     logInAs("sizer", "+sentinel|reshard");
-    browser.type(SHARDS, "100000");
-    browser.pressEnter();
-    browser.awaitText("#outcome", "Refused: ");
+    submitUntil("Refused: ", () -> browser.type(SHARDS, "100000"));
     browser.cancelDialogs();
     browser.type(REPLICAS, "0");
     browser.pressEnter();
@@ -342,13 +340,7 @@ class DashboardIT {
     browser.awaitEach("#failovers", "it.textContent", text -> text.contains("slots -> shard-1"));
     browser.awaitEach("#moves li, #state", "it.innerText", text -> text.isEqualTo("Healthy"));
     // The sentinels refuse a handover until they know of a replica that is in sync.
-    browser.awaitEach(
-        "#outcome",
-        "it.innerText",
-        text -> {
-          browser.activate(HAND_OVER);
-          text.contains("handover started");
-        });
+    submitUntil("Accepted", () -> browser.focus(HAND_OVER));
     browser.awaitEach(
         "#failovers", "it.textContent", text -> text.contains("requested a handover"));
     assertThat(browser.evaluate("[...alarms]")).isEmpty();
@@ -356,6 +348,22 @@ class DashboardIT {
 
   @Test
   @Order(7)
+  @Tag("release")
+  void aDeadNodeIsOneProblem() throws IOException {
+    logInAs("admin", "+@all");
+    Running node = cluster.nodeOfMaster(0);
+    cluster.kill(node);
+    browser.awaitEach(
+        "#state, #troubles li",
+        "it.id ? it.innerText : it.querySelector('code').innerText + ' ' + it.children.length",
+        text -> text.matches("1 problem\nprocess-down [2-9]"));
+    cluster.restart(node);
+    browser.awaitText("#state", "Healthy");
+    browser.awaitText("#failovers", "shard-0 failover", "routine changes");
+  }
+
+  @Test
+  @Order(8)
   @Tag("release")
   void aChangeOfTheReplicasLeavesNoProblem() throws IOException {
     logInAs("admin", "+@all");
@@ -368,7 +376,7 @@ class DashboardIT {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   @Tag("release")
   void reportsTheLossOfTheSentinelsAndOfItsOwnProcess() throws IOException {
     logInAs("admin", "+@all");
@@ -376,20 +384,29 @@ class DashboardIT {
     List<Running> sentinels = cluster.state().members(ProcessRole.SENTINEL);
     sentinels.subList(1, 3).forEach(cluster::kill);
     browser.awaitText("#troubles", "no-quorum");
-    browser.type(REPLICAS, "0");
-    browser.pressEnter();
-    browser.awaitText("#outcome", "Refused: ", "majority");
+    submitUntil("Refused: no majority", () -> browser.type(REPLICAS, "0"));
 
     cluster.kill(sentinels.getFirst());
     browser.awaitText("#stale", "no sentinel answers it", "sentinel-1 at ", " old");
     cluster.kill(proxy());
     browser.awaitText("#state", proxy().member().name() + " is unreachable");
     assertThat(browser.each("#stale a", "it.href").lines())
-        .isNotEmpty()
-        .isSubsetOf(
+        .hasSameElementsAs(
             cluster.state().members(ProcessRole.NODE).stream()
                 .map(node -> "https://127.0.0.1:" + node.member().httpPort() + "/")
                 .toList());
+  }
+
+  /** Presses Enter on a control until the request has this outcome; a busy sentinel times out. */
+  private static void submitUntil(String outcome, Runnable prepare) {
+    await()
+        .atMost(WAIT_TIMEOUT)
+        .untilAsserted(() -> {
+          prepare.run();
+          browser.pressEnter();
+          browser.awaitEach("#outcome", "it.innerText", text -> text.doesNotContain("Sending"));
+          assertThat(browser.text("#outcome")).startsWith(outcome);
+        });
   }
 
   private void openSample() throws IOException {

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 
 /** Serves the dashboard with sample data, for states that a real cluster leaves too quickly. */
 final class SampleDashboard implements DashboardSource, AutoCloseable {
@@ -71,7 +72,7 @@ final class SampleDashboard implements DashboardSource, AutoCloseable {
   @Override
   public CompletionStage<String> stats(DashboardViewer viewer) {
     if (!hasSentinels) {
-      return new CompletableFuture<>();
+      return CompletableFuture.failedFuture(new TimeoutException());
     }
     FailoverHistory.Page page = new FailoverHistory(history).pageUntil(viewer.untilMs());
     Map<String, Object> json = new HashMap<>();

@@ -261,10 +261,14 @@ let slowAskedMs = 0;
 /** The last data, with the browser's time of its arrival. */
 let last;
 
+/** The HTTP ports of the nodes that have answered so far, by name. */
+const httpPorts = new Map();
+
 /** The time of the newest history entries that are shown; empty for the latest ones. */
 let untilMs = '';
 
 function render(news) {
+  Object.entries(news.use).forEach(([name, node]) => httpPorts.set(name, node.httpPort));
   at('database').textContent = news.database;
   show(at('source'), [
     make('span', {}, 'reported by ' + news.from), make('span', {}, 'epoch ' + news.epoch),
@@ -297,8 +301,8 @@ async function explain(failure) {
       + ` and check ${sentinels.join(', ') || 'the sentinels'}.`];
   }
   return [(last?.at ?? location.host) + ' is unreachable', `${own}, which serves this dashboard, does not answer. Run 'vedette status',`
-    + ' or open the dashboard of another process', others.filter(({name}) => last.use[name]?.httpPort).map(({name, host}, i) =>
-    [i ? ', ' : ': ', make('a', {href: '//' + addressOf({host, port: last.use[name].httpPort}) + '/'}, name)]), '.'];
+    + ' or open the dashboard of another process', others.filter(({name}) => httpPorts.get(name)).map(({name, host}, i) =>
+    [i ? ', ' : ': ', make('a', {href: '//' + addressOf({host, port: httpPorts.get(name)}) + '/'}, name)]), '.'];
 }
 
 async function refresh() {
