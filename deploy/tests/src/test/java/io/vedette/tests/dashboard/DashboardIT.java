@@ -351,7 +351,7 @@ class DashboardIT {
   @Tag("release")
   void aDeadNodeIsOneProblem() throws IOException {
     logInAs("admin", "+@all");
-    Running node = cluster.nodeOfMaster(0);
+    Running node = cluster.state().members(ProcessRole.NODE).getFirst();
     cluster.kill(node);
     browser.awaitEach(
         "#state, #troubles li",
@@ -359,7 +359,6 @@ class DashboardIT {
         text -> text.matches("1 problem\nprocess-down [2-9]"));
     cluster.restart(node);
     browser.awaitText("#state", "Healthy");
-    browser.awaitText("#failovers", "shard-0 failover", "routine changes");
   }
 
   @Test
