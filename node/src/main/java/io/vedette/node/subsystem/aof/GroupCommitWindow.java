@@ -8,8 +8,8 @@ import io.vedette.runtime.state.ProtocolState;
  *
  * <p>Those clients write again as soon as they have their replies, but that is after the disk has
  * become free. Without the delay, the clients would split into groups that alternate on the disks.
- * The window closes when all known writers are in the group, when no more arrive, or after {@link
- * #MAX_NS}. Most blocks skip it if the writes are independent of earlier replies. Does no I/O;
+ * The window closes when all known writers are in the group, when no more arrive, or after the time
+ * of two fsyncs. Most blocks skip it if the writes are independent of earlier replies. Does no I/O;
  * times are monotonic nanoseconds.
  */
 final class GroupCommitWindow {
@@ -17,7 +17,7 @@ final class GroupCommitWindow {
   static final long GAP_NS = 300_000;
 
   /** The longest time that a block waits after the disk has become free. */
-  static final long MAX_NS = 1_500_000;
+  private static final long MAX_NS = 1_500_000;
 
   private enum State implements ProtocolState<State> {
     CLOSED,
@@ -47,19 +47,18 @@ final class GroupCommitWindow {
   private long heldAtBlock;
   private long openedNs;
   private long blockNs;
-  private long quietNs = Long.MIN_VALUE;
 
-  /**
-   * The time allowed for a confirmation, and again for the first client's next write. It follows
-   * the duration of an fsync, which is what a successful wait saves.
-   */
-  private long responseNs = GAP_NS;
+  /** When the released clients are given up; not before the first of them has returned. */
+  private long quietNs;
+
+  /** The limit of a wait. It follows the duration of an fsync, which is what the wait can save. */
+  private long limitNs;
 
   /** Records the total numbers of writes whose replies have been held, and released. */
   void onReplies(long totalHeld, long totalReleased, long nowNs) {
     if (totalHeld != held || totalReleased != released) {
       boolean isReturning = totalHeld != held && totalReleased >= heldAtBlock;
-      quietNs = nowNs + (isReturning ? GAP_NS : responseNs);
+      quietNs = isReturning ? nowNs + GAP_NS : Long.MAX_VALUE;
       expected = Math.max(0, expected + (totalReleased - released) - (totalHeld - held));
       held = totalHeld;
       released = totalReleased;
@@ -85,14 +84,14 @@ final class GroupCommitWindow {
       transitionTo(State.OPEN);
       heldAtOpen = held;
       openedNs = nowNs;
-      quietNs = Math.max(quietNs, nowNs + (awaitsConfirmation() ? responseNs : GAP_NS));
+      quietNs = awaitsConfirmation() ? Long.MAX_VALUE : Math.max(quietNs, nowNs + GAP_NS);
     }
   }
 
   /** Returns how long the block must wait if nothing else happens; 0 if not at all. */
   long delayNs(long nowNs) {
     return isOpen() && lacksWriters()
-        ? Math.max(0, Math.min(quietNs, openedNs + MAX_NS) - nowNs)
+        ? Math.max(0, Math.min(quietNs, openedNs + limitNs) - nowNs)
         : 0;
   }
 
@@ -112,7 +111,7 @@ final class GroupCommitWindow {
    */
   void onDiskFree(long nowNs) {
     long fsyncNs = nowNs - blockNs;
-    responseNs = Math.clamp(fsyncNs + fsyncNs / 2, GAP_NS, MAX_NS);
+    limitNs = Math.min(2 * fsyncNs, MAX_NS);
     if (state == State.SYNCING) {
       transitionTo(State.CLOSED);
       long gathered = heldAtBlock - heldAtOpen;

@@ -1,14 +1,14 @@
 package io.vedette.node.subsystem.aof;
 
 import static io.vedette.node.subsystem.aof.GroupCommitWindow.GAP_NS;
-import static io.vedette.node.subsystem.aof.GroupCommitWindow.MAX_NS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GroupCommitWindowTest {
   private static final long FSYNC_NS = 400_000;
-  private static final long RESPONSE_NS = 600_000;
 
   private final GroupCommitWindow window = new GroupCommitWindow();
   private long nowNs;
@@ -29,10 +29,10 @@ class GroupCommitWindowTest {
   void waitsForTheClientsThatTheConfirmationReleases() {
     write(8);
     sync(2);
-    assertThat(delayNs()).isEqualTo(RESPONSE_NS);
-    nowNs += RESPONSE_NS - 1;
+    assertThat(delayNs()).isEqualTo(2 * FSYNC_NS);
+    nowNs += GAP_NS;
     release(8);
-    assertThat(delayNs()).isEqualTo(RESPONSE_NS);
+    assertThat(delayNs()).isEqualTo(2 * FSYNC_NS - GAP_NS);
     write(7);
     assertThat(delayNs()).isEqualTo(GAP_NS);
     write(1);
@@ -63,16 +63,19 @@ class GroupCommitWindowTest {
     assertThat(delayNs()).isZero();
   }
 
-  @Test
-  void closesAtTheDeadlineDespiteNewWrites() {
+  @ParameterizedTest
+  @CsvSource({"50000,100000", "400000,800000", "5000000,1500000"})
+  void closesAtTheLimitDespiteNewWrites(long fsyncNs, long limitNs) {
     write(1_000);
-    sync(0);
+    window.onBlockTaken(nowNs);
+    nowNs += fsyncNs;
+    window.onDiskFree(nowNs);
     release(1_000);
     long startNs = nowNs;
     for (write(1); delayNs() > 0; write(1)) {
-      nowNs += GAP_NS / 2;
+      nowNs += 10_000;
     }
-    assertThat(nowNs - startNs).isEqualTo(MAX_NS);
+    assertThat(nowNs - startNs).isEqualTo(limitNs);
   }
 
   @Test
