@@ -57,10 +57,10 @@ final class IncidentRecorder {
 
   private final Map<String, Long> flushedAtMs = new HashMap<>();
 
-  /** The client that a proxy has named for the next flush; null if there is none. */
+  /** The client that a proxy has named for the next flush, until {@link #announcedUntilMs}. */
   private String announcedClient;
 
-  private long announcedAtMs;
+  private long announcedUntilMs = Long.MIN_VALUE;
   private long lastFlushMs = Long.MIN_VALUE;
 
   IncidentRecorder(ShardCopyContext copy, String shard, Consumer<Incident> listener) {
@@ -116,8 +116,11 @@ final class IncidentRecorder {
   void onFlushAnnounced(SlowReport report, long ageMs) {
     long sentMs = copy.clock().monotonicMs() - ageMs;
     if (sentMs >= lastFlushMs) {
-      announcedClient = describe(report.clientAddress(), report.clientName(), report.user());
-      announcedAtMs = sentMs;
+      String client = describe(report.clientAddress(), report.clientName(), report.user());
+      // Either client's flush can run first. A queue would not help, as a retry announces again.
+      boolean isAmbiguous = sentMs < announcedUntilMs && !client.equals(announcedClient);
+      announcedClient = isAmbiguous ? Incident.UNKNOWN_CLIENT : client;
+      announcedUntilMs = sentMs + FLUSH_INTERVAL_MS;
     }
   }
 
@@ -155,10 +158,8 @@ final class IncidentRecorder {
     String client = describe(by);
     // A proxy cannot foresee a script's flush, so an announcement would be another client's.
     if (!isDirect(by) && !x.isScripted()) {
-      if (announcedClient != null && nowMs - announcedAtMs < FLUSH_INTERVAL_MS) {
-        client = announcedClient;
-      }
-      announcedClient = null;
+      client = nowMs < announcedUntilMs ? announcedClient : client;
+      announcedUntilMs = Long.MIN_VALUE;
       lastFlushMs = nowMs;
     }
     if (flushedAtMs.putIfAbsent(description, nowMs) == null) {

@@ -11,6 +11,8 @@ import io.vedette.store.client.WaitCause;
 import io.vedette.store.command.ProxySocket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class IncidentRecorderTest {
   private final ShardRig rig = new ShardRig(DebugAccess.NO);
@@ -66,14 +68,14 @@ class IncidentRecorderTest {
   @Test
   void anAnnouncementNamesTheClientOfOnlyTheNextFlush() {
     client.client.session().proxy(new ProxySocket("proxy-1"));
-    announceFlush(0);
+    announceFlush(0, "job");
     client.send("FLUSHALL");
     client.send("FLUSHDB");
     rig.nowMs += 50;
     // This one was sent before the last flush, and the next one is too old for its flush.
-    announceFlush(60);
+    announceFlush(60, "job");
     List.of("SELECT 1", "FLUSHDB").forEach(client::send);
-    announceFlush(0);
+    announceFlush(0, "job");
     rig.nowMs += IncidentRecorder.FLUSH_INTERVAL_MS;
     client.send("FLUSHALL");
     assertThat(reported())
@@ -84,9 +86,27 @@ class IncidentRecorderTest {
             "FLUSHALL: sent through a proxy");
   }
 
-  private void announceFlush(int ageMs) {
-    client.send(
-        "VEDETTE SLOW " + ageMs + " 0 0 0 MASTER h:1 job 2 VEDETTE-USER app 1 VEDETTE-FLUSH");
+  /** A retry announces the same client again. */
+  @ParameterizedTest
+  @CsvSource({
+    "a b, 0, sent through a proxy",
+    "a b b, 0, sent through a proxy",
+    "a a, 0, sent by h:1 (a) as user app",
+    "a b, 10000, sent by h:1 (b) as user app"
+  })
+  void pendingAnnouncementsOfDifferentClientsNameNoClient(String names, int gapMs, String cause) {
+    client.client.session().proxy(new ProxySocket("proxy-1"));
+    for (String name : names.split(" ")) {
+      rig.nowMs += gapMs;
+      announceFlush(0, name);
+    }
+    client.send("FLUSHALL");
+    assertThat(reported()).containsExactly("FLUSHALL: " + cause);
+  }
+
+  private void announceFlush(int ageMs, String name) {
+    String sender = "h:1 " + name + " 2 VEDETTE-USER app";
+    client.send("VEDETTE SLOW " + ageMs + " 0 0 0 MASTER " + sender + " 1 VEDETTE-FLUSH");
   }
 
   @Test
