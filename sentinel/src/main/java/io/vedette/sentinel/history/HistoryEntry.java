@@ -88,7 +88,13 @@ public record HistoryEntry(
 
   /** Combines two shards' reports of a flush. Often only its coordinator knows the client. */
   HistoryEntry plusFlush(HistoryEntry later) {
-    String cause = cause().replace(Incident.UNKNOWN_CLIENT, later.cause().split(UNDO)[0]);
+    String other = later.cause().split(UNDO)[0];
+    String cause = cause().replace(Incident.UNKNOWN_CLIENT, other);
+    String client = cause.split(UNDO)[0];
+    if (!other.equals(client) && !other.equals(Incident.UNKNOWN_CLIENT)) {
+      // A third shard's report would replace UNKNOWN_CLIENT.
+      cause = cause.replace(client, "sent by an unknown client");
+    }
     return as("database", ClusterChange.Kind.FLUSH, ClusterChange.Explanation.of(cause));
   }
 

@@ -115,6 +115,21 @@ class ChangeHistoryTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"h:1 h:1, h:1", "h:1 h:2, an unknown client", "h:1 h:2 h:1, an unknown client"})
+  void aFlushNamesNoClientIfTheShardsDisagree(String clients, String expected) {
+    int shard = 0;
+    for (String client : clients.split(" ")) {
+      Incident flush = new Incident(60_000, "shard-" + shard++, "FLUSHALL", "sent by " + client);
+      history.add(HistoryEntry.ofIncident(flush, true));
+    }
+    assertThat(history.entries())
+        .extracting(HistoryEntry::summary)
+        .singleElement()
+        .asString()
+        .startsWith("sent by " + expected + "; to undo it");
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "58000, shard-0, '', shard-0 was busy for 2.5 s with EVAL",
     "61000, shard-0, '', shard-0 was busy for 2.5 s with EVAL",

@@ -189,7 +189,7 @@ public final class Scatter {
     int parts = own == null ? shards : shards + 1;
     Kind kind = spec.isWrite() ? Kind.WRITE : Kind.READ;
     ReplyBuffer request = core.request(batch, command);
-    if (isAllKeysCommand(spec)) {
+    if (ALL_KEYS_COMMANDS.contains(spec.name())) {
       PendingCommand place = session.begin(kind, request.size());
       scatterAllKeysCommand(session, place, spec, request.toByteArray());
       // The command may be repeated, and must neither see nor delete the client's later writes.
@@ -234,13 +234,12 @@ public final class Scatter {
     }
   }
 
-  /** Whether the command is FLUSHALL or FLUSHDB. */
-  public static boolean isFlush(CommandSpec spec) {
-    return spec.isWrite() && isAllKeysCommand(spec);
-  }
-
-  private static boolean isAllKeysCommand(CommandSpec spec) {
-    return ALL_KEYS_COMMANDS.contains(spec.name());
+  /** Whether the command is a FLUSHALL or FLUSHDB without a syntax error. */
+  public static boolean isFlush(CommandSpec spec, CommandBatch batch, int command) {
+    int count = batch.argumentCount(command);
+    return spec.name().startsWith("flush")
+        && (count == 1
+            || count == 2 && CommandErrors.text(batch, command, 1, 6).matches("(?i)a?sync"));
   }
 
   /** Sends a command on the whole keyspace to every shard, and answers {@code place}. */

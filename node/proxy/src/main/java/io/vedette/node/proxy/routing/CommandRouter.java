@@ -237,7 +237,7 @@ public final class CommandRouter implements CommandDispatch {
       }
       case IMPOSSIBLE -> session.error(CommandErrors.impossible(spec, core.routing().topology()));
       case ONE_SHARD, ANY_SHARD, SORT, BLOCKING, PUBLISH, MANY_KEYS, ALL_SHARDS, SCAN, WAIT -> {
-        if (route == Route.ALL_SHARDS && Scatter.isFlush(spec)) {
+        if (route == Route.ALL_SHARDS && Scatter.isFlush(spec, batch, command)) {
           session.announceFlush();
         }
         if (route == Route.ONE_SHARD) {

@@ -94,7 +94,7 @@ final class TransactionRouter {
       case CHANGES_ALL_SHARDS -> {
         if (spec.name().equals("script|flush")) {
           transaction.addScriptFlush();
-        } else if (Scatter.isFlush(spec)) {
+        } else if (Scatter.isFlush(spec, batch, command)) {
           transaction.addKeyFlush();
         }
         transaction.queueForAllShards(batch, command, spec.isWrite(), true);

@@ -203,6 +203,13 @@ class QueuedCommandsTest {
   }
 
   @Test
+  void aFlushWithASyntaxErrorIsNotAnnounced() {
+    shards(1);
+    exec("FLUSHALL BOGUS");
+    assertThat(proxy.link(0).received()).isEqualTo("MULTI, FLUSHALL BOGUS, EXEC");
+  }
+
+  @Test
   void aShardAddedBeforeExecIsFlushedToo() {
     shards(1);
     client.send("MULTI", "FLUSHALL");

@@ -10,6 +10,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Key {@code bar} is in the first of two shards, {@code foo} in the second. */
@@ -140,6 +141,22 @@ class ScatterTest {
     assertThat(proxy.link(0).received())
         .matches("DBSIZE, KEYS \\*, RANDOMKEY, VEDETTE SLOW [^,]* VEDETTE-FLUSH, FLUSHALL");
     assertThat(client.replies()).isEqualTo(":7|*3|$1|a|$1|b|$1|c|$1|c|+OK");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "FLUSHALL async, true",
+    "FLUSHDB SYNC, true",
+    "FLUSHALL BOGUS, false",
+    "FLUSHALL ASYNCS, false",
+    "FLUSHDB SYNC SYNC, false"
+  })
+  void onlyAValidFlushIsAnnounced(String command, boolean isAnnounced) {
+    client.send(command);
+    proxy.accept();
+    String received = proxy.link(0).received();
+    assertThat(received).endsWith(command);
+    assertThat(received.contains("VEDETTE-FLUSH")).isEqualTo(isAnnounced);
   }
 
   @Test
