@@ -39,6 +39,9 @@ public final class CopyFailureDetector {
 
   private static final int LEASE_GRACE_MS = 1_500;
 
+  /** Longer than a replica needs to follow a new master, or to copy an empty shard. */
+  private static final int CONNECT_MS = 3_000;
+
   /** The kernel closes the port of an exiting process within this time after its connections. */
   static final int MAX_REFUSAL_AFTER_FIN_MS = 200;
 
@@ -225,6 +228,13 @@ public final class CopyFailureDetector {
     return report.isPresent()
         && !report.get().leaseHeld()
         && nowMs - leasedOrAppointedMs >= LEASE_GRACE_MS;
+  }
+
+  /** Whether this replica has lacked its link, or any role, for longer than a planned change. */
+  public boolean isLinkOverdue(long nowMs) {
+    return report.orElse(null) instanceof HealthReport last
+        && !last.linkUp()
+        && (last.role() == CopyRole.NONE ? nowMs - roleSinceMs : last.linkDownMs()) >= CONNECT_MS;
   }
 
   void renewEagerChecks() {

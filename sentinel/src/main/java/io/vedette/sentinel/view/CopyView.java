@@ -8,6 +8,7 @@ import java.util.Optional;
  * A shard copy as this sentinel sees it.
  *
  * @param isLeaseOverdue for a master, whether it has lacked a lease for longer than a handover
+ * @param isLinkOverdue for a replica, whether it has lacked a link for longer than a planned change
  * @param report its latest health report
  * @param weight its size and load; empty until it reports them
  */
@@ -15,13 +16,6 @@ public record CopyView(
     String node,
     boolean down,
     boolean isLeaseOverdue,
+    boolean isLinkOverdue,
     Optional<HealthReport> report,
-    Optional<CopyWeight> weight) {
-  /** Longer than a replica needs to follow a new master, or to copy an empty shard. */
-  private static final int CONNECT_MS = 3_000;
-
-  /** Returns whether this replica's link is down, and for longer than a planned change explains. */
-  public boolean isLinkOverdue() {
-    return report.filter(it -> !it.linkUp() && it.linkDownMs() >= CONNECT_MS).isPresent();
-  }
-}
+    Optional<CopyWeight> weight) {}

@@ -186,6 +186,7 @@ public record CoreViews(
         node,
         seen.map(CopyFailureDetector::isDown).orElse(false),
         seen.filter(it -> it.isLeaseOverdue(nowMs)).isPresent(),
+        seen.filter(it -> it.isLinkOverdue(nowMs)).isPresent(),
         seen.flatMap(CopyFailureDetector::report),
         seen.flatMap(CopyFailureDetector::weight));
   }

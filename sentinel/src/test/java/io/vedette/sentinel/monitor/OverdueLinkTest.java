@@ -1,10 +1,11 @@
-package io.vedette.sentinel.view;
+package io.vedette.sentinel.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.HealthReport;
 import io.vedette.control.message.ReplicationProgress;
+import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.TopologyVersion;
 import java.util.List;
@@ -12,10 +13,17 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class CopyViewTest {
+class OverdueLinkTest {
   @ParameterizedTest
-  @CsvSource({"true, 0, false", "false, 200, false", "false, 3000, true"})
-  void aReplicaHasTimeToConnectToANewMaster(boolean isLinkUp, long downMs, boolean isOverdue) {
+  @CsvSource({
+    "REPLICA, true, 0, 60000, false",
+    "REPLICA, false, 200, 60000, false",
+    "REPLICA, false, 3000, 0, true",
+    "NONE, false, 0, 200, false",
+    "NONE, false, 0, 3000, true"
+  })
+  void aCopyHasTimeToGetItsRoleAndToConnect(
+      CopyRole role, boolean isLinkUp, long downMs, long inRoleMs, boolean isOverdue) {
     HealthReport report =
         new HealthReport(
             new Endpoint("node", 1),
@@ -25,7 +33,7 @@ class CopyViewTest {
             "",
             1,
             0,
-            CopyRole.REPLICA,
+            role,
             1,
             TopologyVersion.NONE,
             ReplicationProgress.EMPTY,
@@ -36,7 +44,10 @@ class CopyViewTest {
             false,
             List.of(),
             new HealthReport.More(true, List.of(), Optional.empty()));
-    CopyView copy = new CopyView("node-1", false, false, Optional.of(report), Optional.empty());
-    assertThat(copy.isLinkOverdue()).isEqualTo(isOverdue);
+    CopyLocation location = new CopyLocation("node-1", new Endpoint("node", 2), report.from());
+    CopyFailureDetector copy = new CopyFailureDetector("shard-0", location, 0, 0);
+    copy.nextSeq(10_000);
+    copy.onReport(report, 10_000, 10_000);
+    assertThat(copy.isLinkOverdue(10_000 + inRoleMs)).isEqualTo(isOverdue);
   }
 }
