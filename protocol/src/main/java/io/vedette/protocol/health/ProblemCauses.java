@@ -7,10 +7,12 @@ import java.util.Optional;
 /**
  * Links each problem to the one that has caused it, by their codes and subjects.
  *
- * @param nodesByShard the names of the nodes that host each shard's copies
+ * @param nodesByShard the names of the nodes that host each shard's copies, the master's first
  */
 public record ProblemCauses(
     Map<String, List<String>> nodesByShard, List<String> sentinels, List<String> proxies) {
+  /** Ends the text of the only refusal of writes that a lost quorum explains. */
+  public static final String NO_LEASE = " has no lease";
 
   /** Returns the problems in {@link Problem#ordered} form, with {@link Problem#causedBy} set. */
   public List<Problem> link(List<Problem> problems) {
@@ -37,25 +39,26 @@ public record ProblemCauses(
           default -> false;
         };
     boolean isSame = cause.subject().equals(effect.subject());
-    boolean isHost =
-        nodesByShard.getOrDefault(effect.subject(), List.of()).contains(cause.subject());
-    boolean isProxy = proxies.contains(cause.subject());
+    List<String> hosts = nodesByShard.getOrDefault(effect.subject(), List.of());
+    boolean isMasterHost = hosts.indexOf(cause.subject()) == 0;
     boolean isSentinelLost = isLost && sentinels.contains(cause.subject());
     boolean isQuorumLost = code == ProblemCode.NO_QUORUM;
     return switch (effect.code()) {
       case ELECTION_BLOCKED,
-          MASTER_CUT_OFF,
           NO_MAJORITY,
           TOO_FEW_COPIES,
           REPLICA_EXCLUDED,
           REPLICA_MISSING,
           MIGRATION_STALLED ->
-          isLost && isHost;
-      case NO_MASTER -> isLost && isHost || isQuorumLost || isSame && isCritical(cause);
-      case WRITES_REFUSED -> code == ProblemCode.DISK_FAILED && isHost || isQuorumLost;
+          isLost && hosts.contains(cause.subject());
+      case MASTER_CUT_OFF -> isLost && isMasterHost;
+      case NO_MASTER -> isLost && isMasterHost || isQuorumLost || isSame && isCritical(cause);
+      case WRITES_REFUSED ->
+          code == ProblemCode.DISK_FAILED && isMasterHost
+              || isQuorumLost && effect.cause().endsWith(NO_LEASE);
       case NO_QUORUM -> isSentinelLost;
       case NO_FAILOVER, NO_TOPOLOGY -> isQuorumLost || isSentinelLost && isAboutCluster(effect);
-      case NO_PROXY -> code == ProblemCode.PROCESS_DOWN && isProxy;
+      case NO_PROXY -> code == ProblemCode.PROCESS_DOWN && proxies.contains(cause.subject());
       case BACKUP_FAILING -> isQuorumLost;
       case ZONE_AT_RISK ->
           isQuorumLost
@@ -64,7 +67,7 @@ public record ProblemCauses(
                   && nodesByShard.values().stream().anyMatch(it -> it.contains(cause.subject()));
       case COMMANDS_FAILING ->
           isCritical(cause)
-              && (isSame || isHost || isAboutCluster(cause) || isAboutCluster(effect));
+              && (isSame || isMasterHost || isAboutCluster(cause) || isAboutCluster(effect));
       case NO_HEARTBEATS -> isLost && isSame;
       case PROBE_FAILED ->
           isLost && isSame

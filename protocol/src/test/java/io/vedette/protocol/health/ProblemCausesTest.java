@@ -24,7 +24,13 @@ class ProblemCausesTest {
           process-down n1; process-down n3; no-master shard-1,         process-down n3
           process-down n3; replica-missing shard-0,                    replica-missing shard-0
           process-down n1; no-quorum cluster,                          no-quorum cluster
-          process-down s1; no-quorum cluster; writes-refused shard-0,  process-down s1
+          no-quorum cluster; writes-refused shard-0 has no lease,      no-quorum cluster
+          no-quorum cluster; writes-refused shard-0 is out of memory,  writes-refused shard-0
+          disk-failed n2; writes-refused shard-0,                      writes-refused shard-0
+          disk-failed n2; commands-failing shard-0,                    commands-failing shard-0
+          process-down n2; master-cut-off shard-0,                     master-cut-off shard-0
+          files-damaged n2; process-down n1; no-master shard-0,        process-down n1
+          process-down n2; no-majority shard-0; no-master shard-0,     process-down n2
           process-down n1; writes-refused shard-0,                     writes-refused shard-0
           disk-failed n1; writes-refused shard-0,                      disk-failed n1
           script-busy shard-0; commands-failing cluster,               script-busy shard-0
@@ -40,8 +46,8 @@ class ProblemCausesTest {
     assertThat(linked.getLast().rootCause(linked).key()).isEqualTo(parse(root).key());
   }
 
-  private static Problem parse(String codeAndSubject) {
-    String[] parts = codeAndSubject.split(" ");
-    return ProblemCode.parse(parts[0]).of(parts[1], "");
+  private static Problem parse(String text) {
+    String[] parts = text.split(" ");
+    return ProblemCode.parse(parts[0]).of(parts[1], text);
   }
 }

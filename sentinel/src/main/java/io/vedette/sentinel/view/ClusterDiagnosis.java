@@ -11,7 +11,6 @@ import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.health.ProblemCauses;
 import io.vedette.protocol.health.ProblemCode;
 import io.vedette.protocol.status.MoveView;
-import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.GroupView;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.SiteRole;
@@ -50,7 +49,7 @@ public final class ClusterDiagnosis {
     diagnosis.checkProxies();
     views.topology().shards().forEach(diagnosis::checkShard);
     views.moves().forEach(diagnosis::checkMove);
-    diagnosis.checkMisplacedKeys(views.keyCheck().misplacedKeys());
+    diagnosis.addIfSet(ProblemCode.MISPLACED_KEYS, "", views.keyCheck().misplacedKeys());
     diagnosis.problems.addAll(views.zones().risks());
     diagnosis.checkBackupsAndSite(backups, site);
     List<Problem> all = diagnosis.problems;
@@ -63,7 +62,8 @@ public final class ClusterDiagnosis {
         views.topology().shards().stream()
             .collect(
                 Collectors.toMap(
-                    Shard::name, it -> it.copies().stream().map(CopyLocation::node).toList())),
+                    Shard::name,
+                    it -> views.copies(it.name()).stream().map(CopyView::node).toList())),
         names(views, Role.SENTINEL),
         names(views, Role.PROXY));
   }
@@ -220,7 +220,7 @@ public final class ClusterDiagnosis {
           name,
           name + " serves on a lease from its replicas, but cannot fail over");
     } else if (views.copies(name).getFirst().isLeaseOverdue()) {
-      add(ProblemCode.WRITES_REFUSED, name, title + " has no lease");
+      add(ProblemCode.WRITES_REFUSED, name, title + ProblemCauses.NO_LEASE);
     }
     List<CopyView> replicas = views.copies(name).stream().skip(1).toList();
     long expected = replicas.stream().filter(it -> !it.down() && !it.isLinkOverdue()).count();
@@ -258,19 +258,16 @@ public final class ClusterDiagnosis {
     }
   }
 
-  private void checkMisplacedKeys(String finding) {
-    if (!finding.isEmpty()) {
-      add(ProblemCode.MISPLACED_KEYS, Problem.CLUSTER, finding);
+  /** Adds a problem of the whole cluster, unless the error is empty. */
+  private void addIfSet(ProblemCode code, String prefix, String error) {
+    if (!error.isEmpty()) {
+      add(code, Problem.CLUSTER, prefix + error);
     }
   }
 
   private void checkBackupsAndSite(BackupStatus backups, SiteStatus site) {
-    if (!backups.error().isEmpty()) {
-      add(ProblemCode.BACKUP_FAILING, Problem.CLUSTER, "backups are failing: " + backups.error());
-    }
-    if (!site.error().isEmpty()) {
-      add(ProblemCode.STANDBY_FAILING, Problem.CLUSTER, "the standby is failing: " + site.error());
-    }
+    addIfSet(ProblemCode.BACKUP_FAILING, "backups are failing: ", backups.error());
+    addIfSet(ProblemCode.STANDBY_FAILING, "the standby is failing: ", site.error());
     if (site.role() == SiteRole.FENCED) {
       add(
           ProblemCode.SITE_FENCED,
