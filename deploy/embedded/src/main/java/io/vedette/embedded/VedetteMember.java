@@ -124,7 +124,7 @@ public final class VedetteMember {
   /**
    * Makes this proxy run the next write of any client, and then close that client's connection in
    * place of the reply. A script, {@code EXEC} and {@code PUBLISH} count as writes. A command that
-   * returns an error does not.
+   * returns an error does not, nor does a probe of {@link VedetteCluster#awaitReady}.
    */
   public void dropNextReply() {
     dropNextReply(new AtomicBoolean(true));

@@ -38,7 +38,12 @@ class ClusterFaultsTest {
 
   @RegisterExtension
   private static final VedetteClusterExtension SHARED =
-      new VedetteClusterExtension(VedetteCluster.with().shards(2).proxies(2));
+      new VedetteClusterExtension(
+          VedetteCluster.with()
+              .shards(2)
+              .proxies(2)
+              .set("proxy-park-timeout-ms", "60000")
+              .set("confirm-timeout-ms", "60000"));
 
   private final VedetteCluster cluster = SHARED.cluster();
 
@@ -202,6 +207,8 @@ class ClusterFaultsTest {
       for (int i = 0; i < writes.size(); i++) {
         cluster.proxy().dropNextReply();
         cluster.awaitReady();
+        // The probe that awaitReady() sends when no sentinel answers in time.
+        observer.del("vedette:ready{0}");
         observer.get(KEY);
         assertThatThrownBy(() -> observer.evalsha("0".repeat(40), 1, KEY))
             .isInstanceOf(JedisNoScriptException.class);

@@ -8,6 +8,7 @@ import io.vedette.protocol.command.CommandSpec;
 import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
 import io.vedette.runtime.process.MemberFaults;
+import io.vedette.store.client.SlowLogRules;
 
 /**
  * A client connection of an embedded proxy. When a test asks for it, the connection closes in place
@@ -53,6 +54,7 @@ final class ReplyDroppingConnection extends ProxyConnection {
       spec = spec.subcommand(batch.bytes(), batch.offset(command, 1), batch.length(command, 1));
     }
     return spec != null
+        && !SlowLogRules.isInternal(spec, batch, command)
         && (session.transaction.isOpen() ? spec.name().equals("exec") : spec.mayReplicate());
   }
 
