@@ -137,11 +137,6 @@ public final class StreamCursor {
     }
   }
 
-  int fieldCount() {
-    loadFields();
-    return fieldCount;
-  }
-
   /** Replies with the id, and an array of fields and values in turn. */
   public void reply(ReplyBuffer reply) {
     reply.array(2);

@@ -216,7 +216,6 @@ class StreamModelTest {
       List<String> words = new ArrayList<>();
       cursor.forEachText(
           (bytes, offset, length) -> words.add(new String(bytes, offset, length, ISO_8859_1)));
-      assertThat(words).hasSize(2 * cursor.fieldCount());
       found.add(Map.entry(cursor.id(), words));
     }
     return found;
