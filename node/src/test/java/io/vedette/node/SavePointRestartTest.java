@@ -1,6 +1,5 @@
 package io.vedette.node;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -22,12 +21,10 @@ class SavePointRestartTest {
   void theSecondsOfASavePointCountFromTheLoadedSnapshot(@TempDir Path dir) throws IOException {
     Path dump =
         Files.writeString(dir.resolve("dump.rdb"), OLD_SNAPSHOT, StandardCharsets.ISO_8859_1);
-    long startNs = System.nanoTime();
-    try (Vedette server = Vedette.with("dir", dir.toString()).with("save", "30", "1").start();
+    try (Vedette server = Vedette.with("dir", dir.toString()).with("save", "3600", "1").start();
         Jedis client = new Jedis(server.host(), server.port(), 60_000)) {
       client.set("key", "value");
       await().atMost(Duration.ofMinutes(1)).until(() -> Files.size(dump) > OLD_SNAPSHOT.length());
-      assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isLessThan(Duration.ofSeconds(30));
     }
   }
 }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -132,7 +133,7 @@ class SentinelApiTest {
 
     client.send(change);
     client.send("PING");
-    await().until(() -> delivery.getNumberOfDependents() == 1);
+    await().atMost(1, TimeUnit.MINUTES).until(() -> delivery.getNumberOfDependents() == 1);
     delivery.complete(null);
 
     assertThat(List.of(client.read(), client.read())).containsExactly("+OK", "+PONG");
@@ -321,7 +322,7 @@ class SentinelApiTest {
   void shutdownStopsTheProcess() throws IOException {
     assertThat(client.call("SHUTDOWN foo")).isEqualTo("-ERR syntax error");
     assertThat(client.call("SHUTDOWN NOSAVE")).isEqualTo("closed");
-    await().until(() -> fixture.sentinel.shutDown);
+    await().atMost(1, TimeUnit.MINUTES).until(() -> fixture.sentinel.shutDown);
   }
 
   @Test

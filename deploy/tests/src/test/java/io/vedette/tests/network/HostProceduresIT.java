@@ -296,7 +296,8 @@ class HostProceduresIT {
     assertThat(vedette("leave", node).text())
         .contains("too few nodes for 2 replicas per shard")
         .contains("CONFIG SET replicas 1");
-    assertThat(call("CONFIG", "SET", "replicas", "1").is("OK")).isTrue();
+    // Rejected until a majority of the sentinels is connected.
+    await().atMost(WAIT_TIMEOUT).until(() -> call("CONFIG", "SET", "replicas", "1").is("OK"));
     leave(node);
     await().atMost(WAIT_TIMEOUT).until(() -> !hosts.process(host, "node").isAlive());
     assertThat(copies(awaitReady())).hasSize(2 * SHARDS).doesNotContain(node);

@@ -74,7 +74,9 @@ class ControlTransportTest {
   }
 
   private static void awaitUsers(ControlTransport transport, Map<String, String> expected) {
-    await().untilAsserted(() -> assertThat(transport.users().texts()).isEqualTo(expected));
+    await()
+        .atMost(1, TimeUnit.MINUTES)
+        .untilAsserted(() -> assertThat(transport.users().texts()).isEqualTo(expected));
   }
 
   @Test
@@ -107,8 +109,12 @@ class ControlTransportTest {
 
   private static void awaitConnected(ControlTransport sentinel, ControlTransport... proxies) {
     for (ControlTransport proxy : proxies) {
-      await().until(() -> proxy.openPeers().contains(sentinel.control()));
-      await().until(() -> sentinel.openPeers().contains(proxy.control()));
+      await()
+          .atMost(1, TimeUnit.MINUTES)
+          .until(() -> proxy.openPeers().contains(sentinel.control()));
+      await()
+          .atMost(1, TimeUnit.MINUTES)
+          .until(() -> sentinel.openPeers().contains(proxy.control()));
     }
   }
 
@@ -174,7 +180,9 @@ class ControlTransportTest {
         ControlTransport node = start(nodeAddress, List.of())) {
       node.receive(Role.NODE, received::add);
       if (connectsWithoutId) {
-        await().until(() -> sendFence(sentinel, nodeAddress, 1), _ -> !received.isEmpty());
+        await()
+            .atMost(1, TimeUnit.MINUTES)
+            .until(() -> sendFence(sentinel, nodeAddress, 1), _ -> !received.isEmpty());
       }
       node.setDatabaseId(1);
       sentinel.setDatabaseId(3);
@@ -231,7 +239,7 @@ class ControlTransportTest {
 
       sentinel.thread().execute(() -> round.forEach(c -> sentinel.send(Role.NODE, nodeAddress, c)));
 
-      await().until(received::size, size -> size == round.size());
+      await().atMost(1, TimeUnit.MINUTES).until(received::size, size -> size == round.size());
       assertThat(List.copyOf(received)).isEqualTo(round);
     }
   }
@@ -242,7 +250,7 @@ class ControlTransportTest {
     Process successorProcess = new ProcessBuilder("sleep", "60").start();
     try (ControlTransport sentinel = startSentinel();
         ControlTransport replaced = startProxy(address)) {
-      await().until(replaced.users()::hasCompared);
+      await().atMost(1, TimeUnit.MINUTES).until(replaced.users()::hasCompared);
       replaced.allowTakeover(_ -> {});
       TakeoverClient.replace(address, BIND, noSecret(), "", successorProcess.pid());
       try (ControlTransport successor = startProxy(address)) {

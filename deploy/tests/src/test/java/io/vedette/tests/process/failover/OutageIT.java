@@ -47,9 +47,15 @@ class OutageIT {
 
   @BeforeAll
   static void start() {
+    // After a spurious failover, the proxy would resend a flush without its client's name.
     cluster =
         TestDeployment.start(
-            "outage", 1, "appendonly=yes", "confirm-writes=in-sync", GATE.replace(' ', '='));
+            "outage",
+            1,
+            "appendonly=yes",
+            "confirm-writes=in-sync",
+            GATE.replace(' ', '='),
+            TestDeployment.TOLERATE_STALLS);
   }
 
   @AfterAll

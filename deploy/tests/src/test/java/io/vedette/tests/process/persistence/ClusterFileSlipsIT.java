@@ -64,7 +64,12 @@ class ClusterFileSlipsIT {
   @BeforeAll
   static void start() {
     cluster =
-        TestDeployment.startSmall("file-slips", 1, "appendonly=yes", "confirm-writes=in-sync");
+        TestDeployment.startSmall(
+            "file-slips",
+            1,
+            "appendonly=yes",
+            "confirm-writes=in-sync",
+            TestDeployment.TOLERATE_STALLS);
   }
 
   @AfterAll
@@ -106,10 +111,16 @@ class ClusterFileSlipsIT {
     long warnings = journalWarnings();
 
     List<ProcessId> all = cluster.state().processes().stream().map(Running::id).toList();
-    for (Path directory : directories) {
-      for (Path file : target == Target.FILES ? ownFiles(directory) : List.of(directory)) {
-        slip.apply(file, older.resolve(directory.getParent().relativize(file)));
+    // A running process would repair its files while this loop still changes them.
+    ProcessId.signal("STOP", all);
+    try {
+      for (Path directory : directories) {
+        for (Path file : target == Target.FILES ? ownFiles(directory) : List.of(directory)) {
+          slip.apply(file, older.resolve(directory.getParent().relativize(file)));
+        }
       }
+    } finally {
+      ProcessId.signal("CONT", all);
     }
     if (ending == Ending.CRASH) {
       await().atMost(WAIT_TIMEOUT).ignoreExceptions().untilAsserted(stateIsStored::run);

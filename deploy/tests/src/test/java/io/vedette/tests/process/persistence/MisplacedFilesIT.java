@@ -12,6 +12,7 @@ import io.vedette.cluster.local.ClusterStateFile;
 import io.vedette.cluster.local.LocalCluster;
 import io.vedette.cluster.process.FreePorts;
 import io.vedette.cluster.process.Launcher;
+import io.vedette.tests.process.Servers;
 import io.vedette.tests.process.TestDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ class MisplacedFilesIT {
         new ClusterOptions(1, 2, 0, 1, FreePorts.search().block(1), false, settings);
     try {
       ClusterStateFile state = cluster.up(options, Timeout.whileProgressing(), _ -> {});
-      try (RespClient client = RespClient.connect(state.proxy(), 10_000)) {
+      try (RespClient client = RespClient.connect(state.proxy(), Servers.TIMEOUT_MS)) {
         assertThat(client.require("CONFIG", "GET", "confirm-writes").items().getLast().text())
             .as("the default of a new database")
             .isEqualTo("in-sync");
