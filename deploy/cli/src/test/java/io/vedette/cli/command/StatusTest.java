@@ -165,7 +165,7 @@ class StatusTest {
       String both = silentSentinel.address() + "," + sentinel.address();
       assertThat(status("--wait", "1", "--sentinel", both))
           .contains("sentinel at " + silentSentinel.address() + " is not responding")
-          .contains(silentMaster.address() + " is not master yet");
+          .contains(silentMaster.address() + " does not answer");
       // Each connection costs a timeout.
       assertThat(silentSentinel.connections()).isOne();
       assertThat(silentMaster.connections()).isOne();

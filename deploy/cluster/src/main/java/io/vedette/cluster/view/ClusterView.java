@@ -57,7 +57,7 @@ public record ClusterView(
       Problem problem =
           refusal.is(ErrorCode.MOVED) || refusal.is(ErrorCode.READONLY)
               ? ProblemCode.PROBE_FAILED.of(
-                  shard, cause, "wait for the handover to end, or for a new lease")
+                  shard, cause, "wait for the migration or handover to end, or for a new lease")
               : ProblemCode.WRITES_REFUSED.of(shard, cause);
       boolean needsSiteRepair =
           refusal.is(ErrorCode.READONLY_SITE) && !refusal.equals(SiteRole.SYNCING.writeRefusal());

@@ -41,7 +41,8 @@ public record ShardView(
               "send SCRIPT KILL or FUNCTION KILL, or wait for script-timeout-ms"));
     }
     if (!master.isMaster()) {
-      String cause = name + ": " + master.address() + " is not master yet (" + master.role() + ")";
+      String state = master.reachable() ? " is not master yet (" : " does not answer (";
+      String cause = name + ": " + master.address() + state + master.role() + ")";
       return List.of(ProblemCode.NO_MASTER.of(name, cause));
     }
     long following = replicas.stream().filter(it -> it.follows() && lagBytes(it) == 0).count();

@@ -109,7 +109,7 @@ class GroupCommitSimTest {
       strings = {
         "SET key value PX 1",
         "INCR counter;GET counter",
-        "XADD stream * field value",
+        "XADD stream * field value;XREADGROUP GROUP group worker COUNT 1 STREAMS stream >",
         "MULTI;INCR one;INCR other;EXEC",
         "EVAL return(redis.call('INCR',KEYS[1])) 1 counter",
         "RPUSH list job;LPOP list"
@@ -121,6 +121,8 @@ class GroupCommitSimTest {
             .map(SimRespConnection::command)
             .toList();
     SimRespConnection client = connect();
+    List<String> createGroup = SimRespConnection.command("XGROUP CREATE stream group $ MKSTREAM");
+    assertThat(client.call(List.of(createGroup), TIMEOUT_MS)).isPresent();
     assertThat(client.call(pipeline, TIMEOUT_MS)).isPresent();
     scheduler.runFor(200);
     long startUs = scheduler.nowUs();

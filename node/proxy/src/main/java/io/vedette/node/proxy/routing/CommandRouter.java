@@ -532,6 +532,12 @@ public final class CommandRouter implements CommandDispatch {
           ? across(session, batch, command, spec)
           : pops.begin(session, batch, command, spec);
     }
+    // With several shards, only the wait keeps later commands from overtaking this one.
+    if (core.routing().shards() == 1
+        && spec.name().equals("xreadgroup")
+        && !hasBlockOption(batch, command)) {
+      return forward(session, batch, command, spec);
+    }
     long id = core.nextWaitId();
     ReplyBuffer request = core.request();
     request.raw(UpstreamWaits.request(ProxyCommands.BLOCK, id));
