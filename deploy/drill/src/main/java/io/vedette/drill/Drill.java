@@ -1,6 +1,5 @@
 package io.vedette.drill;
 
-import io.vedette.drill.load.LazyConnection;
 import io.vedette.client.Address;
 import io.vedette.client.Await;
 import io.vedette.client.ClientAccess;
@@ -16,6 +15,7 @@ import io.vedette.drill.fault.FaultInjector;
 import io.vedette.drill.fault.MasterFault;
 import io.vedette.drill.load.ClientRoute;
 import io.vedette.drill.load.ConfirmationMode;
+import io.vedette.drill.load.LazyConnection;
 import io.vedette.drill.load.LoadClient;
 import io.vedette.drill.load.LoadThreads;
 import io.vedette.drill.load.PinnedClient;

@@ -103,6 +103,7 @@ public final class RecoveryCatalog {
     /** The obstacle since the last restorable cut; null if there is none. */
     private Obstacle obstacle;
 
+    private long obstacleSinceMs;
     private long firstMs;
     private long previousMs;
     private long endMs;
@@ -118,13 +119,22 @@ public final class RecoveryCatalog {
       }
       Optional<Obstacle> own = obstacleOf(cut);
       if (own.isPresent()) {
+        obstacleSinceMs = obstacle == null ? cut.timeMs() : obstacleSinceMs;
         obstacle = worse(obstacle, own.get());
       } else {
-        addRestorable(cut, obstacle);
+        addRestorable(cut, isObstacleBrief(cut) ? null : obstacle);
         obstacle = null;
       }
       previousMs = cut.timeMs();
       endMs = Math.max(endMs, cut.untilMs());
+    }
+
+    /** Whether most of the time before this cut has no cuts, rather than a passing obstacle. */
+    private boolean isObstacleBrief(ArchivedCut cut) {
+      return obstacle != null
+          && !obstacle.isLoss
+          && !ranges.isEmpty()
+          && 2 * (endMs - obstacleSinceMs) < cut.timeMs() - ranges.getLast().toMs;
     }
 
     void finish() {

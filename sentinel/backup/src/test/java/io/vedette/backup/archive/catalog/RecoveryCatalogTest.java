@@ -7,13 +7,17 @@ import io.vedette.protocol.slot.KeyPlacement;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecoveryCatalogTest {
   private static final List<ArchivedShard> SHARDS =
@@ -24,6 +28,7 @@ class RecoveryCatalogTest {
   private final List<ArchivedCut> cuts = new ArrayList<>();
   private final List<HistoryBranch> branches = new ArrayList<>();
   private long storedBytes = 1_000;
+  private final Map<String, Long> baseOffsets = new HashMap<>();
 
   private void cut(long timeMs, long untilMs, long offset, ArchivedFlush... flushes) {
     long previousMs = cuts.isEmpty() ? 0 : cuts.getLast().timeMs();
@@ -56,7 +61,9 @@ class RecoveryCatalogTest {
         new CutList(CutLog.decode(CutLog.encode(cuts)).orElseThrow()),
         new Timelines(branches),
         Stream.of("a", "b")
-            .map(id -> new BaseSnapshot("", id, 0, new StreamPosition(id, 0)))
+            .map(id ->
+                new BaseSnapshot(
+                    "", id, 0, new StreamPosition(id, baseOffsets.getOrDefault(id, 0L))))
             .toList(),
         Stream.of("a", "b").map(id -> new StreamRun(id, id, 0, storedBytes)).toList(),
         0,
@@ -79,6 +86,16 @@ class RecoveryCatalogTest {
         .hasMessageContaining("is in a gap of the archive (no cut was recorded")
         .hasMessageContaining("before it is 1970-01-01T00:00:02Z")
         .hasMessageContaining("after it is 1970-01-01T00:01:00Z");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2000,shard-1 has no base snapshot", "11500,no cut was recorded"})
+  void aGapNamesTheCauseOfMostOfItsTime(long newShardAtMs, String reason) throws IOException {
+    baseOffsets.put("b", 25L);
+    cuts.add(new ArchivedCut(1_000, 1_000, 0, SHARDS.subList(0, 1), List.of(10L), List.of(), ""));
+    cut(newShardAtMs, 11_500, 20);
+    cut(12_000, 12_000, 30);
+    assertThat(catalog().gaps()).singleElement().asString().contains(reason);
   }
 
   @Test
