@@ -21,7 +21,8 @@ class SavePointRestartTest {
   void theSecondsOfASavePointCountFromTheLoadedSnapshot(@TempDir Path dir) throws IOException {
     Path dump =
         Files.writeString(dir.resolve("dump.rdb"), OLD_SNAPSHOT, StandardCharsets.ISO_8859_1);
-    try (Vedette server = Vedette.with("dir", dir.toString()).with("save", "3600", "1").start();
+    // An overdue save waits for a tenth of its period.
+    try (Vedette server = Vedette.with("dir", dir.toString()).with("save", "100", "1").start();
         Jedis client = new Jedis(server.host(), server.port(), 60_000)) {
       client.set("key", "value");
       await().atMost(Duration.ofMinutes(1)).until(() -> Files.size(dump) > OLD_SNAPSHOT.length());
