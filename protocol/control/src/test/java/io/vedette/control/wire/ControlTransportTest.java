@@ -143,7 +143,16 @@ class ControlTransportTest {
         ControlTransport proxy = startProxy(freeAddress());
         ControlTransport paused = startProxy(freeAddress())) {
       awaitConnected(sentinel, proxy, paused);
-      paused.thread().execute(resumed::join);
+      CompletableFuture<Void> blocked = new CompletableFuture<>();
+      paused
+          .thread()
+          .execute(
+              () -> {
+                blocked.complete(null);
+                resumed.join();
+              });
+      // An event loop may read its sockets before it runs a queued task.
+      blocked.join();
 
       proxy.users().publish("anna", "deleted");
       try {
