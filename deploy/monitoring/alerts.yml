@@ -234,7 +234,7 @@ groups:
           description: 'The heap is too small for the live data. See "Memory" in docs/CONFIGURATION.md.'
       # These cover the problems that have no rule above. They ignore a sentinel that is cut off from the others.
       - alert: VedetteCriticalProblem
-        expr: max by (database, code, subject) (vedette_problem{job="vedette", code=~"sentinel-disk-failed|certificate-expired|script-timeout|script-busy|no-topology|election-blocked|master-cut-off|no-majority|too-few-copies|commands-failing"} == 1 unless on (database, instance) vedette_problem{job="vedette", code="no-quorum"} == 1)
+        expr: max by (database, code, subject) (vedette_problem{job="vedette", code=~"copies-differ|sentinel-disk-failed|certificate-expired|script-timeout|script-busy|no-topology|election-blocked|master-cut-off|no-majority|too-few-copies|commands-failing"} == 1 unless on (database, instance) vedette_problem{job="vedette", code="no-quorum"} == 1)
         for: 1m
         labels: {severity: critical}
         annotations:

@@ -3,6 +3,7 @@ package io.vedette.drill;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
+import io.vedette.cluster.view.VerifyClient;
 import io.vedette.drill.check.Check;
 import io.vedette.drill.check.Findings;
 import io.vedette.drill.check.Outcome;
@@ -19,6 +20,7 @@ import io.vedette.drill.workload.ChaosKeys;
 import io.vedette.drill.workload.ChaosLoad;
 import io.vedette.drill.workload.ChaosWorkload;
 import io.vedette.drill.workload.Statistics;
+import io.vedette.protocol.health.Verification;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -113,6 +115,7 @@ public final class ChaosDrill {
       progress("running the final checks");
       checkLockTables();
       load.verify();
+      checkCopies();
     } finally {
       load.stop();
       load.deleteKeys();
@@ -177,6 +180,22 @@ public final class ChaosDrill {
               + statistics.total(Outcome.CONFIRMED)
               + ", violations: "
               + findings.violations());
+    }
+  }
+
+  private void checkCopies() {
+    try {
+      VerifyClient client = new VerifyClient(cluster.roster().get(), READY_TIMEOUT, this::progress);
+      for (String shard : client.shards()) {
+        Verification result = client.verify(shard);
+        if (result.outcome().isFault()) {
+          findings.add(new Violation(Check.COPIES_AGREE, shard + ": " + result.summary()));
+        } else if (!result.isConclusive()) {
+          findings.skip(Check.COPIES_AGREE, shard + ": " + result.summary());
+        }
+      }
+    } catch (ClusterException e) {
+      findings.skip(Check.COPIES_AGREE, e.getMessage());
     }
   }
 

@@ -14,6 +14,7 @@ import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.site.SiteSubsystem;
 import io.vedette.node.subsystem.transaction.TransactionSubsystem;
 import io.vedette.node.subsystem.transaction.peer.PeerConnector;
+import io.vedette.node.subsystem.verify.VerifySubsystem;
 
 /** The subsystems of a cluster member that need the command path, such as two-phase commit. */
 final class ClusterCommandSubsystems {
@@ -23,6 +24,7 @@ final class ClusterCommandSubsystems {
   final ScriptFailover scriptFailover;
   final SiteSubsystem site;
   final CutSubsystem cuts;
+  final VerifySubsystem verify;
 
   ClusterCommandSubsystems(DataSubsystems data, ClusterRole role, CommandSubsystems path) {
     ShardCopyContext copy = data.copy;
@@ -79,7 +81,19 @@ final class ClusterCommandSubsystems {
             role.slots.migrationState(),
             internal,
             data.replication.snapshots()::isTaken);
+    verify =
+        new VerifySubsystem(
+            copy,
+            role.membership,
+            data.environment.host(),
+            data.environment.descriptor().directory(),
+            data.replication,
+            data.aof,
+            data.memory.limit()::checkShortage,
+            data.preservation.disk());
+    control.onVerifyReport(verify::onReport);
     control.onTopology(topology -> {
+      verify.onTopology(topology);
       path.script.onTopology(topology);
       cuts.onTopology(topology);
       transactions.onTopology(topology);

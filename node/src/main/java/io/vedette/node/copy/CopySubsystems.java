@@ -25,6 +25,7 @@ import io.vedette.node.subsystem.slots.SlotsSubsystem;
 import io.vedette.node.subsystem.snapshot.SnapshotSubsystem;
 import io.vedette.node.subsystem.tracking.TrackingSubsystem;
 import io.vedette.node.subsystem.transaction.TransactionSubsystem;
+import io.vedette.node.subsystem.verify.VerifySubsystem;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -62,7 +63,8 @@ public final class CopySubsystems {
           ConditionReporter.DESCRIPTOR,
           SlotsSubsystem.DESCRIPTOR,
           TransactionSubsystem.DESCRIPTOR,
-          ExactlyOnceSubsystem.DESCRIPTOR);
+          ExactlyOnceSubsystem.DESCRIPTOR,
+          VerifySubsystem.DESCRIPTOR);
 
   private CopySubsystems() {}
 

@@ -3,6 +3,7 @@ package io.vedette.node.copy;
 import io.vedette.control.BackupQueries;
 import io.vedette.node.subsystem.control.endpoint.ClusterDirectives;
 import io.vedette.node.subsystem.control.role.SiteGuard;
+import io.vedette.node.subsystem.verify.VerifySubsystem;
 import io.vedette.protocol.topology.DatabaseSize;
 import io.vedette.protocol.topology.LeavingNodes;
 import io.vedette.runtime.config.ConfigSet;
@@ -41,7 +42,11 @@ public final class DatabaseSettings {
   /** Lazy holder: loaded on first use. */
   private static final class Known {
     static final Directives DIRECTIVES =
-        CopyDirectives.with(List.of(ClusterDirectives.CLUSTER_CLIENTS, SiteGuard.MAX_ARCHIVE_LAG));
+        CopyDirectives.with(
+            List.of(
+                ClusterDirectives.CLUSTER_CLIENTS,
+                SiteGuard.MAX_ARCHIVE_LAG,
+                VerifySubsystem.INTERVAL));
   }
 
   private final ConfigSet config;

@@ -41,8 +41,8 @@ final class HookOrder {
     }
     // The serving state resumes clients, so it follows the hooks that can end a hold.
     Collections.addAll(all, path.state, path.pipeline, path.script, path.server);
-    path.cluster.ifPresent(
-        it -> Collections.addAll(all, it.exactlyOnce, it.scriptFailover, it.site, it.cuts));
+    path.cluster.ifPresent(it ->
+        Collections.addAll(all, it.exactlyOnce, it.scriptFailover, it.site, it.cuts, it.verify));
     data.environment
         .membership()
         .ifPresent(it -> all.add(new ServingLog(it.shard(), data.copy, LOG::warn)));

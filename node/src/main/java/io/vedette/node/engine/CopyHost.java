@@ -22,6 +22,6 @@ public interface CopyHost {
   /** Reports an unexpected exception or an out-of-memory error. */
   void fail(Throwable cause);
 
-  /** Passes a stall or a flush on to the sentinels, if there are any. */
+  /** Passes an incident on to the sentinels, if there are any. */
   default void onIncident(Incident incident) {}
 }

@@ -17,8 +17,9 @@ public final class NodeProblems {
   public static List<Problem> of(String node, List<CopyStatsSnapshot> copies) {
     Stream<Problem> ofCopies =
         copies.stream()
-            .flatMap(
-                copy -> Stream.concat(checkDisk(node, copy).stream(), check(node, copy).stream()));
+            .flatMap(copy ->
+                Stream.of(checkDisk(node, copy), checkCopies(copy), check(node, copy))
+                    .flatMap(Optional::stream));
     return Stream.concat(
             ofCopies, copies.stream().limit(1).flatMap(it -> checkSpace(node, it).stream()))
         .toList();
@@ -41,6 +42,12 @@ public final class NodeProblems {
         ProblemCode.DISK_SPACE_LOW.of(
             node,
             "the disk of " + node + " has " + Math.round(freeBytes / MIB) + " MB free, " + reason));
+  }
+
+  private static Optional<Problem> checkCopies(CopyStatsSnapshot copy) {
+    String cause = copy.shard() + ": " + copy.text("verify_last_summary");
+    return Optional.of(ProblemCode.COPIES_DIFFER.of(copy.shard(), cause))
+        .filter(_ -> copy.isMaster() && copy.number("verify_copies_differ") != 0);
   }
 
   private static Optional<Problem> checkDisk(String node, CopyStatsSnapshot copy) {

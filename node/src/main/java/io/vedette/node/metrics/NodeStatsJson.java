@@ -59,6 +59,8 @@ public final class NodeStatsJson {
               copy.number("confirm_fallback_active") > 0,
               "isAlone",
               copy.number("confirm_master_alone") > 0,
+              "verifiedAtMs",
+              1000 * (long) copy.number("verify_last_time"),
               "backlogMs",
               backlogs(copy)));
     }

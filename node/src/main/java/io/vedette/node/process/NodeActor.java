@@ -25,6 +25,7 @@ import io.vedette.control.message.Published;
 import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.TopologyUpdate;
+import io.vedette.control.message.VerifyReport;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.node.engine.runtime.ShardClock;
 import io.vedette.node.subsystem.control.CopyControlMessage;
@@ -261,6 +262,7 @@ public final class NodeActor extends AbstractOnMessageBehavior<NodeActor.Command
       case CatchUp asked -> tell(asked.shard(), asked);
       case LeaseRequest request -> tell(request.appointment().shard(), request);
       case LeaseGrant grant -> tell(grant.appointment().shard(), grant);
+      case VerifyReport report -> tell(report.shard(), report);
       case OverdueScript script -> tell(script.shard(), script);
       case Published published ->
           copies.keySet().stream()

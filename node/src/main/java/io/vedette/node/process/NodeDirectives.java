@@ -8,6 +8,7 @@ import io.vedette.node.proxy.config.ProxyDirectives;
 import io.vedette.node.subsystem.control.endpoint.ClusterDirectives;
 import io.vedette.node.subsystem.control.role.SiteGuard;
 import io.vedette.node.subsystem.drill.DrillSubsystem;
+import io.vedette.node.subsystem.verify.VerifySubsystem;
 import io.vedette.runtime.config.ConfigException;
 import io.vedette.runtime.config.ConfigSet;
 import io.vedette.runtime.config.Directive;
@@ -100,6 +101,7 @@ public final class NodeDirectives {
         DrillSubsystem.ENABLE_DRILLS,
         ClusterDirectives.CLUSTER_CLIENTS,
         SiteGuard.MAX_ARCHIVE_LAG,
+        VerifySubsystem.INTERVAL,
         ProxyDirectives.PARK_TIMEOUT,
         ProxyDirectives.PARK_BYTES,
         ProxyDirectives.COALESCE_US,

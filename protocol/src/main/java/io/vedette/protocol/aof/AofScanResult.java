@@ -2,6 +2,9 @@ package io.vedette.protocol.aof;
 
 /** The result of scanning an incremental AOF file: complete, torn by a crash, or corrupt. */
 public sealed interface AofScanResult {
+  /** Returns the replication offset at the end of the intact part. */
+  long streamOffset();
+
   /**
    * The file is intact, and all of its commands were delivered.
    *

@@ -28,7 +28,7 @@ public record AofSource(Bytes bytes, long sizeBytes) {
   }
 
   /** Fills the buffer with bytes that are known to exist. */
-  void readFully(ByteBuffer target, long position) throws IOException {
+  public void readFully(ByteBuffer target, long position) throws IOException {
     for (long at = position; target.hasRemaining(); ) {
       int count = read(target, at);
       if (count < 0) {

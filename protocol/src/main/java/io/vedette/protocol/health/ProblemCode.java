@@ -11,6 +11,8 @@ import java.util.Optional;
 public enum ProblemCode {
   DISK_FAILED(Severity.CRITICAL, "free space, repair the disk, or replace the node"),
   SENTINEL_DISK_FAILED(Severity.CRITICAL, "free space on the sentinel's disk, or repair it"),
+  COPIES_DIFFER(
+      Severity.CRITICAL, "run 'vedette verify' to name the keys, and then 'verify --repair NODE'"),
   SCRIPT_TIMEOUT(
       Severity.CRITICAL,
       "if no replica takes over, send SHUTDOWN NOSAVE to the master and start its node again"),

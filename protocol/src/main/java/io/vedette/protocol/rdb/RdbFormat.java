@@ -67,7 +67,7 @@ public final class RdbFormat {
   static final int OPCODE_EXPIRE_MS = 0xFC;
   static final int OPCODE_EXPIRE_SECONDS = 0xFD;
   static final int OPCODE_SELECT_DB = 0xFE;
-  static final int OPCODE_EOF = 0xFF;
+  public static final int OPCODE_EOF = 0xFF;
 
   /** Types are numbered up from 0 and opcodes down from 255, so the middle tells them apart. */
   static final int FIRST_OPCODE = 0x80;

@@ -29,6 +29,7 @@ import io.vedette.control.message.SlotMoveProgress;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
+import io.vedette.control.message.VerifyReport;
 import io.vedette.protocol.confirm.ConfirmPolicy;
 import io.vedette.protocol.slot.KeyPlacement;
 import io.vedette.protocol.topology.CopyLocation;
@@ -331,7 +332,12 @@ final class LargeCluster {
             heartbeat
                 .reply(check -> copy(check.shard()).map(copy -> copy.onCheck(check)))
                 .ifPresent(reply -> send(heartbeat.from(), reply));
-        case Published _, OverdueScript _, ClusterStatus _, LeaseRequest _, LeaseGrant _ -> {
+        case Published _,
+            OverdueScript _,
+            ClusterStatus _,
+            LeaseRequest _,
+            LeaseGrant _,
+            VerifyReport _ -> {
           // The model ignores these messages.
         }
         case CatchUp asked ->

@@ -21,6 +21,7 @@ import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
+import io.vedette.control.message.VerifyReport;
 import io.vedette.control.wire.SentinelDirectory;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
@@ -226,7 +227,12 @@ final class SimNode extends Process {
           whenFree(() ->
               Optional.ofNullable(copies.get(fence.shard()))
                   .ifPresent(copy -> copy.onFence(fence)));
-      case Published _, OverdueScript _, ClusterStatus _, LeaseRequest _, LeaseGrant _ -> {
+      case Published _,
+          OverdueScript _,
+          ClusterStatus _,
+          LeaseRequest _,
+          LeaseGrant _,
+          VerifyReport _ -> {
         // The model ignores these messages.
       }
     }

@@ -44,6 +44,7 @@ public record StatusJson(
     SiteJson site,
     Map<String, String> overrides,
     List<String> survives,
+    List<StatusSnapshot.LastCheck> verifications,
     boolean isReady,
     List<String> missing,
     List<Problem> problems)
@@ -124,6 +125,7 @@ public record StatusJson(
             site.health().standbys()),
         status.overrides(),
         status.survives(),
+        status.verifications(),
         status.obstacles().isEmpty(),
         Problem.sentences(status.obstacles()),
         status.problems());

@@ -18,6 +18,7 @@ import io.vedette.protocol.health.ZoneView;
 import io.vedette.protocol.topology.SettingOverrides;
 import io.vedette.protocol.topology.SiteStatus;
 import io.vedette.runtime.config.ConfigTokenizer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -81,6 +82,12 @@ final class StatusReport {
       line.accept("site", site.summary() + failure(site.error()));
     }
     site.health().standbys().forEach(it -> line.accept("standby", it.summary()));
+    status
+        .verifications()
+        .forEach(it ->
+            line.accept(
+                "verified",
+                Instant.ofEpochMilli(it.atMs()) + "  " + it.shard() + "  " + it.summary()));
     if (!status.survives().isEmpty()) {
       line.accept("survives", String.join(CONTINUATION, status.survives()));
     }

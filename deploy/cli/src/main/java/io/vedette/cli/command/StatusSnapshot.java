@@ -1,14 +1,20 @@
 package io.vedette.cli.command;
 
 import io.vedette.backup.schedule.BackupStatus;
+import io.vedette.client.ClientAccess;
 import io.vedette.client.Reply;
+import io.vedette.client.RespClient;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ProblemClient;
+import io.vedette.cluster.view.ShardView;
 import io.vedette.protocol.health.Problem;
 import io.vedette.protocol.topology.SiteStatus;
+import io.vedette.runtime.json.Document;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -23,8 +29,28 @@ record StatusSnapshot(
     BackupStatus backups,
     Map<String, String> overrides,
     List<String> survives,
+    List<LastCheck> verifications,
     List<Problem> obstacles,
     List<Problem> problems) {
+
+  /** A shard's last verification, as its master reports it. */
+  record LastCheck(String shard, long atMs, String summary) implements Document {
+    static Optional<LastCheck> ask(ShardView shard, ClientAccess access) {
+      try {
+        Map<String, String> info =
+            RespClient.callOnce(shard.master().address(), TIMEOUT_MS, access, "INFO", "replication")
+                .infoFields();
+        return Optional.ofNullable(info.get("verify_last_summary"))
+            .map(it ->
+                new LastCheck(
+                    shard.name(), 1000 * Long.parseLong(info.get("verify_last_time")), it));
+      } catch (IOException _) {
+        return Optional.empty();
+      }
+    }
+  }
+
+  private static final int TIMEOUT_MS = 2_000;
 
   /** Completes a view with further queries to its sentinels. Blocking. */
   static StatusSnapshot of(ClusterView view) {
@@ -57,6 +83,10 @@ record StatusSnapshot(
         backups,
         overrides,
         firstList(view, "SENTINEL", "SURVIVES").items().stream().map(Reply::text).toList(),
+        view.shards().stream()
+            .filter(it -> it.master().isMaster())
+            .flatMap(it -> LastCheck.ask(it, view.inventory().access()).stream())
+            .toList(),
         ProblemClient.obstacles(view, site),
         ProblemClient.problems(view, site));
   }

@@ -30,6 +30,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       UpgradeCommand.class,
       HandoverCommand.class,
       LeaveCommand.class,
+      VerifyCommand.class,
       RecoverCommand.class,
       ReshardCommand.class,
       MasterDrillCommand.class,

@@ -2,6 +2,7 @@ package io.vedette.cluster.view;
 
 import io.vedette.client.Reply;
 import io.vedette.protocol.health.ProblemCode;
+import io.vedette.protocol.health.Verification;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.FeatureLevel;
 import io.vedette.protocol.topology.SlotMove;
@@ -32,6 +33,9 @@ final class DocumentReader {
           Map.entry(FeatureLevel.class, text -> new FeatureLevel((int) number(text))),
           Map.entry(Endpoint.class, Endpoint::parse),
           Map.entry(ProblemCode.class, ProblemCode::parse),
+          Map.entry(
+              Verification.Outcome.class,
+              it -> Verification.Outcome.valueOf(it.toUpperCase(Locale.ROOT).replace('-', '_'))),
           Map.entry(
               SlotMove.Phase.class, it -> SlotMove.Phase.valueOf(it.toUpperCase(Locale.ROOT))));
 

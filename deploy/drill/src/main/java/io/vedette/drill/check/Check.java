@@ -9,6 +9,7 @@ public enum Check {
   SESSION_GUARANTEES("session_guarantees", "no read from a replica goes back in time"),
   KEYS_WRITABLE("keys_writable", "every key is readable and writable at the end"),
   LOCK_TABLES("lock_tables", "no lock or commit record is left at a master"),
+  COPIES_AGREE("copies_agree", "the copies of each shard agree, and their files would load"),
   RECOVERY("recovery", "the cluster recovers from every fault"),
   COVERAGE("coverage", "enough operations and faults for a verdict");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.node.proxy.config.ProxyDirectives;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
+import io.vedette.tests.simulation.server.SimVerification;
 import io.vedette.tests.simulation.world.Scheduler;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -108,6 +109,7 @@ class OneServerSimIT {
     IntStream.range(0, CACHED_HASHES).forEach(write);
     new PlannedOperations(cache, log)
         .runWith(() -> write.accept(scheduler.random().nextInt(CACHED_HASHES)));
+    assertThat(new SimVerification(cache.cluster, cache.clients).findFault()).isEmpty();
     List<RespReply> keys = cache.writer.call("KEYS *").items();
     assertThat(keys).as("keys left by eviction").hasSizeBetween(1, CACHED_HASHES - 1);
     for (RespReply key : keys) {
@@ -163,6 +165,7 @@ class OneServerSimIT {
       actual.checkClients();
       assertEqual("messages", expected.received(), actual.received());
       assertEqual("data", expected.data(), actual.data());
+      assertThat(new SimVerification(actual.cluster, actual.clients).findFault()).isEmpty();
     }
 
     private static void assertEqual(

@@ -5,6 +5,7 @@ import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.server.SimVerification;
 import io.vedette.tests.simulation.workload.History;
 import io.vedette.tests.simulation.workload.SimClients;
 import io.vedette.tests.simulation.workload.SimRespConnection;
@@ -93,6 +94,9 @@ final class FinalState {
         eventually(SimViolation.Kind.STRAY_KEYS, () -> findStrayKeys(name, copy, size));
       }
     }
+    new SimVerification(cluster, clients)
+        .findFault()
+        .ifPresent(fault -> history.report(SimViolation.Kind.REPLICA_DIFFERS, fault));
   }
 
   private Optional<String> findDifference(

@@ -21,6 +21,8 @@ import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.reply.ReplyRecords;
 import io.vedette.store.script.ScriptReplication;
 import io.vedette.store.transaction.TransactionRecords;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -45,6 +47,8 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
   private CopyStats stats;
 
   private CommandObserver observation;
+  private byte[] notePrefix;
+  private Consumer<String> noteListener;
 
   /** When the current batch of the master's stream began. */
   private long batchStartNs;
@@ -147,6 +151,22 @@ public final class ReplicationStreamExecutor implements ReplicatedCommandExecuto
     TransactionRecords.apply(batch, command, keyspace.locks(), keyspace.commitRecords());
     ReplyRecords.apply(batch, command, keyspace.replies());
     keyspace.subscribedProxies().apply(batch, command);
+    if (noteListener == null) {
+      return;
+    }
+    int from = batch.offset(command, 2);
+    int length = batch.length(command, 2);
+    int headEnd = from + Math.min(length, notePrefix.length);
+    if (Arrays.equals(notePrefix, 0, notePrefix.length, batch.bytes(), from, headEnd)) {
+      noteListener.accept(
+          new String(batch.bytes(), headEnd, from + length - headEnd, StandardCharsets.UTF_8));
+    }
+  }
+
+  /** Passes on the rest of each REPLCONF value that starts with the prefix. */
+  public void onNote(String prefix, Consumer<String> listener) {
+    notePrefix = prefix.getBytes(StandardCharsets.UTF_8);
+    noteListener = listener;
   }
 
   @Override

@@ -398,7 +398,7 @@ public final class AppendOnlyFile implements Durability {
    *
    * @return whether it begins at once
    */
-  boolean requestRewrite() {
+  public boolean requestRewrite() {
     lifecycle.rewrite().schedule();
     needsReconcile = true;
     return !bases.isBusy() && lifecycle.isOn() && !lifecycle.rewrite().isRunning();

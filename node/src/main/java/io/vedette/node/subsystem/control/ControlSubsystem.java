@@ -20,6 +20,7 @@ import io.vedette.control.message.Published;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
+import io.vedette.control.message.VerifyReport;
 import io.vedette.node.engine.RecoveredState;
 import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.engine.Subsystem;
@@ -99,6 +100,7 @@ public final class ControlSubsystem implements Subsystem {
   private SlotMigrationControl slots = SlotMigrationControl.NONE;
   private Consumer<Published> listener = published -> {};
   private Consumer<OverdueScript> scriptListener = _ -> {};
+  private Consumer<VerifyReport> reportListener = _ -> {};
   private Runnable fenceListener = () -> {};
   private Consumer<Topology> topologyListener = _ -> {};
   private Predicate<Topology> topologyGuard = _ -> true;
@@ -301,6 +303,10 @@ public final class ControlSubsystem implements Subsystem {
     scriptListener = listener;
   }
 
+  public void onVerifyReport(Consumer<VerifyReport> listener) {
+    reportListener = listener;
+  }
+
   /** Whether the sentinels are told about an overdue script, so that a handover may follow. */
   boolean reportsOverdueScript() {
     return conditions.condition().hasOverdueScript();
@@ -406,6 +412,7 @@ public final class ControlSubsystem implements Subsystem {
       }
       case Fence fence -> onFence(fence);
       case CatchUp asked -> slots.onCatchUp(asked);
+      case VerifyReport report -> reportListener.accept(report);
       case OverdueScript script -> scriptListener.accept(script);
       case Published published -> listener.accept(published);
       case ClusterStatus _, Heartbeat _ -> {

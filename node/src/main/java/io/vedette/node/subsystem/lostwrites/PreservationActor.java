@@ -6,7 +6,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.vedette.node.engine.runtime.ShardRuntime;
 
 /**
- * Runs one task of a {@link PreservationQueue} and then stops.
+ * Runs one blocking task, such as that of a {@link PreservationQueue}, and then stops.
  *
  * <p>Supervision: the task reports its own failure to the shard.
  */

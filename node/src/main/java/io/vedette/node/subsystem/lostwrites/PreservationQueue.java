@@ -37,6 +37,11 @@ public final class PreservationQueue {
     copy.messages().register(Ended.class, this::onEnded);
   }
 
+  /** Returns an executor for other blocking tasks of the copy, which hold no snapshot back. */
+  public Executor disk() {
+    return disk;
+  }
+
   /** Adds a task, whose result goes to the copy. It must report a failure instead of throwing. */
   void add(Supplier<SubsystemMessage> task) {
     tasks.add(task);

@@ -42,6 +42,7 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
   private final CopyDescriptor descriptor;
   private final ReplicationSettings own = new ReplicationSettings();
   private final KeyspaceSnapshots snapshots;
+  private final ReplicationStreamExecutor stream;
   private final Replication replication;
   private Map<String, Long> countersAtReset = Map.of();
   private Runnable synced = () -> {};
@@ -64,7 +65,7 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
     copy.commands().after("config|resetstat", this::resetStats);
     this.snapshots =
         new KeyspaceSnapshots(copy.keyspace(), () -> own.compressSnapshots, copy.clock()::wallMs);
-    ReplicationStreamExecutor stream =
+    this.stream =
         new ReplicationStreamExecutor(
             copy.keyspace(), copy.commands(), copy.server(), copy.clock());
     stream.events(copy.events());
@@ -112,6 +113,10 @@ public final class ReplicationSubsystem implements Subsystem, ReplicationListene
 
   public Replication replication() {
     return replication;
+  }
+
+  public ReplicationStreamExecutor executor() {
+    return stream;
   }
 
   public KeyspaceSnapshots snapshots() {

@@ -20,7 +20,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Takes snapshots of a keyspace as RDB. Confined to the shard's thread. */
+/**
+ * Takes snapshots of a keyspace, one at a time, as RDB or as digests. A walk for digests gives way
+ * to any other. Confined to the shard's thread.
+ */
 public final class KeyspaceSnapshots implements SnapshotSource {
   /** The Redis version whose behaviour we report, and whose RDB we write. */
   private static final String REDIS_VERSION = "7.2.0";
@@ -31,7 +34,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
   private BooleanSupplier held = () -> false;
 
   /** The snapshot that has entries left to write; null if there is none. */
-  private RdbWalk running;
+  private EntryWalk running;
 
   private Supplier<Optional<ShardOrigin>> shardOrigin = Optional::empty;
 
@@ -99,33 +102,86 @@ public final class KeyspaceSnapshots implements SnapshotSource {
   public Optional<FileWalk> beginDrafts(
       SnapshotIdentity identity, RdbDraftSink drafts, boolean aofBase) {
     RdbWriter out = new RdbWriter(drafts, compress.getAsBoolean());
-    return begin(identity, out, aofBase ? Use.AOF_BASE : Use.FILE, SlotSet.NONE, RdbDialect.REDIS)
-        .map(w -> w);
+    return begin(identity, out, aofBase ? Use.AOF_BASE : Use.FILE, SlotSet.NONE, RdbDialect.REDIS);
   }
 
   @Override
   public boolean isTaken() {
-    return keyspace.hasSnapshot() || held.getAsBoolean();
+    return keyspace.hasSnapshot() && (running == null || running.onPreempted == null)
+        || held.getAsBoolean();
   }
 
-  private Optional<RdbWalk> begin(
+  /**
+   * Begins a walk that passes on the digest of each function library, and of each key in the slots.
+   *
+   * @param onPreempted called if another snapshot closes the walk
+   * @return empty while another snapshot is being taken
+   */
+  public Optional<FileWalk> beginDigests(
+      SlotSet slots, DigestOutput.Listener listener, Runnable onPreempted) {
+    DigestOutput out = new DigestOutput(listener);
+    Runnable head =
+        () ->
+            keyspace
+                .libraries()
+                .names()
+                .forEach(name -> out.writeLibrary(name, keyspace.libraries().source(name)));
+    return begin(new EntryWalk(out, slots, onPreempted), head);
+  }
+
+  private Optional<FileWalk> begin(
       SnapshotIdentity identity, RdbWriter out, Use use, SlotSet slots, RdbDialect dialect) {
-    if (held.getAsBoolean()) {
+    return begin(
+        new EntryWalk(new RdbOutput(keyspace, out, use == Use.RESYNC), slots, null),
+        () -> writeHead(identity, out, use, slots, dialect));
+  }
+
+  private Optional<FileWalk> begin(EntryWalk walk, Runnable head) {
+    if (isTaken()) {
       return Optional.empty();
     }
-    RdbWalk walk = new RdbWalk(out, use, slots);
-    Optional<SnapshotCursor> cursor = keyspace.beginSnapshot(walk);
-    if (cursor.isEmpty()) {
-      return Optional.empty();
+    if (running != null && running.onPreempted != null) {
+      EntryWalk preempted = running;
+      preempted.close();
+      preempted.onPreempted.run();
     }
+    walk.cursor = keyspace.beginSnapshot(walk).orElseThrow();
     try {
-      walk.begin(cursor.get(), identity, dialect);
+      head.run();
     } catch (RuntimeException | Error e) {
-      cursor.get().close();
+      walk.cursor.close();
       throw e;
     }
     running = walk;
     return Optional.of(walk);
+  }
+
+  private void writeHead(
+      SnapshotIdentity identity, RdbWriter out, Use use, SlotSet slots, RdbDialect dialect) {
+    // Use the newer RDB version only if necessary, because older servers reject it.
+    if (keyspace.isPartlyExpiring()) {
+      out.writeHeaderWithFieldExpiry(dialect);
+    } else {
+      out.writeHeader();
+    }
+    out.writeAux("redis-ver", REDIS_VERSION);
+    out.writeAux("redis-bits", "64");
+    out.writeAux("ctime", Long.toString(wallMs.getAsLong() / 1000));
+    out.writeAux("used-mem", Long.toString(keyspace.memoryBytes()));
+    writeOrigin(out, identity);
+    out.writeAux("aof-base", use == Use.AOF_BASE ? "1" : "0");
+    if (use != Use.RESYNC) {
+      out.writeAux("vedette-epoch", Long.toString(identity.epoch()));
+      shardOrigin.get().ifPresent(origin -> out.writeAux(ShardOrigin.FIELD, origin.format()));
+    }
+    keyspace.scripts().all().forEach(script -> out.writeScript(script.source()));
+    if (slots.isEmpty()) {
+      TransactionRecords.snapshot(keyspace.locks(), keyspace.commitRecords())
+          .forEach(record -> out.writeAux(TransactionRecords.FIELD, record));
+      ReplyRecords.snapshot(keyspace.replies())
+          .forEach(record -> out.writeAux(ReplyRecords.FIELD, record));
+    }
+    writeLibraries(out);
   }
 
   /**
@@ -146,7 +202,7 @@ public final class KeyspaceSnapshots implements SnapshotSource {
     AOF_BASE
   }
 
-  /** A snapshot that is being written to a file. */
+  /** A snapshot that reports its progress. */
   public interface FileWalk extends SnapshotSource.Walk {
     /** The placeholder for a snapshot that has not begun. */
     FileWalk NONE =
@@ -185,13 +241,15 @@ public final class KeyspaceSnapshots implements SnapshotSource {
     long waitingBytes();
   }
 
-  private final class RdbWalk implements FileWalk, SnapshotConsumer {
-    private final RdbWriter out;
-    private final Use use;
+  private final class EntryWalk implements FileWalk, SnapshotConsumer {
+    private final EntryOutput out;
     private final SnapshotEntries entries;
 
     /** The slots to include; empty for all. */
     private final SlotSet slots;
+
+    /** Null unless the walk gives way to other snapshots. */
+    private final Runnable onPreempted;
 
     private final KeyPlacement placement = keyspace.placement();
 
@@ -200,39 +258,11 @@ public final class KeyspaceSnapshots implements SnapshotSource {
     /** The error that made the snapshot incomplete; null if there is none. */
     private Throwable failure;
 
-    RdbWalk(RdbWriter out, Use use, SlotSet slots) {
+    EntryWalk(EntryOutput out, SlotSet slots, Runnable onPreempted) {
       this.out = out;
-      this.use = use;
       this.slots = slots;
-      this.entries = new SnapshotEntries(keyspace, out);
-    }
-
-    void begin(SnapshotCursor of, SnapshotIdentity identity, RdbDialect dialect) {
-      cursor = of;
-      // Use the newer RDB version only if necessary, because older servers reject it.
-      if (keyspace.isPartlyExpiring()) {
-        out.writeHeaderWithFieldExpiry(dialect);
-      } else {
-        out.writeHeader();
-      }
-      out.writeAux("redis-ver", REDIS_VERSION);
-      out.writeAux("redis-bits", "64");
-      out.writeAux("ctime", Long.toString(wallMs.getAsLong() / 1000));
-      out.writeAux("used-mem", Long.toString(keyspace.memoryBytes()));
-      writeOrigin(out, identity);
-      out.writeAux("aof-base", use == Use.AOF_BASE ? "1" : "0");
-      if (use != Use.RESYNC) {
-        out.writeAux("vedette-epoch", Long.toString(identity.epoch()));
-        shardOrigin.get().ifPresent(origin -> out.writeAux(ShardOrigin.FIELD, origin.format()));
-      }
-      keyspace.scripts().all().forEach(script -> out.writeScript(script.source()));
-      if (slots.isEmpty()) {
-        TransactionRecords.snapshot(keyspace.locks(), keyspace.commitRecords())
-            .forEach(record -> out.writeAux(TransactionRecords.FIELD, record));
-        ReplyRecords.snapshot(keyspace.replies())
-            .forEach(record -> out.writeAux(ReplyRecords.FIELD, record));
-      }
-      writeLibraries(out);
+      this.onPreempted = onPreempted;
+      this.entries = new SnapshotEntries(out);
     }
 
     /**
@@ -275,10 +305,8 @@ public final class KeyspaceSnapshots implements SnapshotSource {
       boolean more = !cursor.isClosed() || entries.hasWaiting();
       if (!more) {
         close();
-        out.finish();
-      } else if (use == Use.RESYNC) {
-        out.flush();
       }
+      out.onSliceEnd(!more);
       return more;
     }
 

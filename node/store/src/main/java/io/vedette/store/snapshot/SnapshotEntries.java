@@ -1,28 +1,23 @@
 package io.vedette.store.snapshot;
 
-import io.vedette.protocol.rdb.RdbFormat;
-import io.vedette.protocol.rdb.RdbWriter;
-import io.vedette.store.keyspace.Database;
-import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.SnapshotConsumer;
 import io.vedette.store.keyspace.layout.SplitBytes;
 import io.vedette.store.keyspace.table.Entry;
 import io.vedette.store.keyspace.table.ObjectEntry;
 import io.vedette.store.keyspace.table.PackedEntry;
-import io.vedette.store.keyspace.value.FrozenBytes;
-import io.vedette.store.keyspace.value.FrozenValue;
 import io.vedette.store.keyspace.value.StringValue;
 import io.vedette.store.keyspace.value.Value;
 import io.vedette.store.type.Types;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.Map;
 
 /**
- * Writes the entries of a snapshot as RDB. A large value is frozen when it is received and written
- * in pieces later. Entries that arrive between two pieces are queued, because entries must not
- * interleave. Queued small values are copied, because an entry is valid only during the call.
+ * Passes the entries of a snapshot to an output. A large value is frozen when it is received and
+ * written in pieces later. Entries that arrive between two pieces are queued, because entries must
+ * not interleave. Queued small values are copied, because an entry is valid only during the call.
  */
 final class SnapshotEntries implements SnapshotConsumer {
   /** Values up to this size, and strings, are written at once instead of in pieces. */
@@ -39,10 +34,7 @@ final class SnapshotEntries implements SnapshotConsumer {
 
   /** An entry in the queue. */
   private static final class Waiting {
-    final int database;
-    final byte[] key;
-    final long expiresAtMs;
-    final FrozenValue value;
+    final EntryOutput.Pieces value;
 
     /** The large value that shares memory with {@link #value}; null for a copy of a small one. */
     Value live;
@@ -59,11 +51,8 @@ final class SnapshotEntries implements SnapshotConsumer {
     boolean isRemoved;
     boolean isOffHeap;
 
-    Waiting(int database, Object entry, FrozenValue value) {
-      this.database = database;
-      this.key = Entry.copyKey(entry);
-      this.expiresAtMs = Entry.expiresAtMs(entry);
-      this.value = value;
+    Waiting(EntryOutput out, int database, Object entry, Value value) {
+      this.value = out.freeze(database, Entry.copyKey(entry), Entry.expiresAtMs(entry), value);
       this.bytes = Entry.memoryBytes(entry);
     }
 
@@ -72,8 +61,7 @@ final class SnapshotEntries implements SnapshotConsumer {
     }
   }
 
-  private final Keyspace keyspace;
-  private final RdbWriter out;
+  private final EntryOutput out;
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
   private final Map<Value, Waiting> largeValues = new IdentityHashMap<>();
   private long waitingBytes;
@@ -82,10 +70,7 @@ final class SnapshotEntries implements SnapshotConsumer {
   /** The value that is being written in pieces; null between entries. */
   private Waiting current;
 
-  private int database = -1;
-
-  SnapshotEntries(Keyspace keyspace, RdbWriter out) {
-    this.keyspace = keyspace;
+  SnapshotEntries(EntryOutput out) {
     this.out = out;
   }
 
@@ -93,7 +78,7 @@ final class SnapshotEntries implements SnapshotConsumer {
   public void entry(int inDatabase, Object entry) {
     if (isLarge(entry)) {
       Value live = ((ObjectEntry) entry).value();
-      Waiting large = new Waiting(inDatabase, entry, live.freeze());
+      Waiting large = new Waiting(out, inDatabase, entry, live);
       large.live = live;
       large.clonedBytes = live.clonedBytes();
       large.isOffHeap = live instanceof StringValue string && string.pages() != null;
@@ -102,10 +87,10 @@ final class SnapshotEntries implements SnapshotConsumer {
       return;
     }
     if (current == null) {
-      write(inDatabase, entry);
+      out.write(inDatabase, entry);
       return;
     }
-    Waiting copy = new Waiting(inDatabase, entry, preserved(entry));
+    Waiting copy = new Waiting(out, inDatabase, entry, preserved(entry));
     waitingBytes += copy.bytes;
     waiting.addFirst(copy);
     if (waitingBytes > MAX_WAITING_BYTES) {
@@ -159,20 +144,22 @@ final class SnapshotEntries implements SnapshotConsumer {
   }
 
   /** Returns a copy of a small entry's value that later writes do not affect. */
-  private static FrozenValue preserved(Object entry) {
+  private static Value preserved(Object entry) {
     if (entry instanceof byte[] packed) {
       if (!PackedEntry.isString(packed)) {
-        return Types.value(packed.clone()).freeze();
+        return Types.value(packed.clone());
       }
-      return PackedEntry.isInteger(packed)
-          ? new FrozenBytes(RdbFormat.TYPE_STRING, decimal(PackedEntry.integer(packed)), 0)
-          : new FrozenBytes(RdbFormat.TYPE_STRING, packed.clone(), PackedEntry.valueOffset(packed));
+      byte[] text =
+          PackedEntry.isInteger(packed)
+              ? decimal(PackedEntry.integer(packed))
+              : Arrays.copyOfRange(packed, PackedEntry.valueOffset(packed), packed.length);
+      return new StringValue(text, text.length);
     }
     Value value = ((ObjectEntry) entry).value();
-    return (value instanceof StringValue ? value.copy() : value).freeze();
+    return value instanceof StringValue ? value.copy() : value;
   }
 
-  private static byte[] decimal(long number) {
+  static byte[] decimal(long number) {
     return Long.toString(number).getBytes(StandardCharsets.US_ASCII);
   }
 
@@ -197,50 +184,11 @@ final class SnapshotEntries implements SnapshotConsumer {
     if (current == null) {
       current = waiting.poll();
       waitingBytes -= current.live == null ? current.bytes : 0;
-      select(current.database);
-      out.beginEntry(
-          current.value.rdbType(), current.key, 0, current.key.length, rdb(current.expiresAtMs));
     }
-    if (!current.value.writeSome(out, budget)) {
+    if (!current.value.writeSome(budget)) {
       largeValues.remove(current.live);
       retainedBytes -= current.retainedBytes();
       current = null;
-    }
-  }
-
-  private void select(int wanted) {
-    if (wanted != database) {
-      database = wanted;
-      Database sizes = keyspace.database(wanted);
-      out.selectDatabase(wanted, sizes.size(), sizes.expiring());
-    }
-  }
-
-  private static long rdb(long expiresAtMs) {
-    return expiresAtMs == Database.NO_EXPIRY ? RdbFormat.NO_EXPIRY : expiresAtMs;
-  }
-
-  private void write(int inDatabase, Object entry) {
-    select(inDatabase);
-    byte[] key = Entry.keyBytes(entry);
-    int keyOffset = Entry.keyOffset(entry);
-    int keyLength = Entry.keyLength(entry);
-    long expiresAtMs = rdb(Entry.expiresAtMs(entry));
-    if (entry instanceof byte[] packed && PackedEntry.isString(packed)) {
-      if (PackedEntry.isInteger(packed)) {
-        out.integer(key, keyOffset, keyLength, PackedEntry.integer(packed), expiresAtMs);
-      } else {
-        int offset = PackedEntry.valueOffset(packed);
-        int length = packed.length - offset;
-        out.string(key, keyOffset, keyLength, packed, offset, length, expiresAtMs);
-      }
-      return;
-    }
-    FrozenValue value = Types.value(entry).freeze();
-    out.beginEntry(value.rdbType(), key, keyOffset, keyLength, expiresAtMs);
-    boolean more = true;
-    while (more) {
-      more = value.writeSome(out, Integer.MAX_VALUE);
     }
   }
 }

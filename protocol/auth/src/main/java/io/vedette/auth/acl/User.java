@@ -1,7 +1,9 @@
 package io.vedette.auth.acl;
 
 import io.vedette.protocol.command.CommandSpec;
+import io.vedette.protocol.command.CommandTable;
 import io.vedette.protocol.resp.CommandBatch;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 
@@ -36,6 +38,16 @@ public record User(
   /** Whether the user has all permissions, so that checks can be skipped. */
   public boolean isUnlimited() {
     return selectors.getFirst().isUnlimited();
+  }
+
+  /** Whether diagnostics may show key names and arguments, as {@code SLOWLOG GET} does. */
+  public boolean maySeeKeys() {
+    CommandBatch batch = new CommandBatch();
+    batch.add("SLOWLOG".getBytes(StandardCharsets.US_ASCII));
+    batch.add("GET".getBytes(StandardCharsets.US_ASCII));
+    batch.complete();
+    return isUnlimited()
+        || denial(CommandTable.standard().find("slowlog|get"), batch, 0, 0) == null;
   }
 
   /** Checks a password in constant time. */

@@ -26,10 +26,11 @@ public record ClusterChange(
     SLOTS,
     OUTAGE,
     STALL,
-    FLUSH;
+    FLUSH,
+    VERIFY;
 
     public boolean isIncident() {
-      return this == STALL || this == FLUSH;
+      return this == STALL || this == FLUSH || this == VERIFY;
     }
 
     public String label() {

@@ -6,13 +6,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A stall or a flush that a node reports for the sentinels' history. It travels as a control query.
- * It holds no key or value.
+ * A stall, a flush or a failed verification that a node reports for the sentinels' history. It
+ * travels as a control query. It holds no key or value.
  *
  * @param atMs the Unix time on the node's clock at which the command started
  */
 public record Incident(long atMs, String shard, String description, String cause) {
   public static final String SUBJECT = "incident";
+  public static final String FAILED_VERIFICATION = "verification found a fault";
   public static final String UNKNOWN_CLIENT = "sent through a proxy";
 
   private static final Pattern STALL_SECONDS = Pattern.compile("busy for (\\d+\\.\\d) s");
@@ -29,6 +30,9 @@ public record Incident(long atMs, String shard, String description, String cause
 
   /** Returns the kind of the incident with this description. */
   public static ClusterChange.Kind kindOf(String description) {
+    if (description.equals(FAILED_VERIFICATION)) {
+      return ClusterChange.Kind.VERIFY;
+    }
     return description.startsWith("FLUSH") ? ClusterChange.Kind.FLUSH : ClusterChange.Kind.STALL;
   }
 

@@ -40,6 +40,7 @@ public final class MessageCodec {
   private static final int FILES_DAMAGED = 20;
   private static final int LEASE_REQUEST = 21;
   private static final int LEASE_GRANT = 22;
+  private static final int VERIFY_REPORT = 23;
 
   private MessageCodec() {}
 
@@ -97,6 +98,7 @@ public final class MessageCodec {
       }
       case ClusterStatus m -> ClusterStatus.write(start(out, CLUSTER_STATUS, m), m);
       case LeaseRequest m -> LeaseRequest.write(start(out, LEASE_REQUEST, m), m);
+      case VerifyReport m -> VerifyReport.write(start(out, VERIFY_REPORT, m), m);
       case LeaseGrant m -> LeaseGrant.write(start(out, LEASE_GRANT, m), m);
     }
     return out.toByteArray();
@@ -106,6 +108,7 @@ public final class MessageCodec {
     return switch (message) {
       case Propose m -> m.topology().featureLevel();
       case TopologyUpdate m -> m.topology().featureLevel();
+      case VerifyReport _ -> FeatureLevel.RELEASE_0_11;
       default -> FeatureLevel.FIRST;
     };
   }
@@ -181,6 +184,7 @@ public final class MessageCodec {
       case FILES_DAMAGED -> new FilesDamaged(from, in.readString(), in.readString());
       case CLUSTER_STATUS -> ClusterStatus.read(from, in);
       case LEASE_REQUEST -> LeaseRequest.read(from, in);
+      case VERIFY_REPORT -> VerifyReport.read(from, in);
       case LEASE_GRANT -> LeaseGrant.read(from, in);
       default -> throw new MalformedMessageException("control message of unknown type " + type);
     };

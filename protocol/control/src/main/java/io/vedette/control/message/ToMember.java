@@ -14,4 +14,5 @@ public sealed interface ToMember extends ControlMessage
         Published,
         OverdueScript,
         LeaseRequest,
-        LeaseGrant {}
+        LeaseGrant,
+        VerifyReport {}

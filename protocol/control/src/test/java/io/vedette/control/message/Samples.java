@@ -141,6 +141,17 @@ final class Samples {
             List.of(new ClusterStatus.CopyStatus(text(), text(), random.nextBoolean(), number()))),
         new LeaseRequest(from, appointment(), number()),
         new LeaseGrant(from, text(), appointment(), number()),
+        new VerifyReport(
+            from,
+            text(),
+            text(),
+            -number(),
+            VerifyReport.State.AOF_DAMAGED,
+            number(),
+            text(),
+            number(),
+            List.of(number(), -number()),
+            List.of(new VerifyReport.Sample(-number(), number(), text()))),
         new OverdueScript(from, text(), text(), text()),
         new FilesDamaged(from, text(), text()),
         new Published(from, text(), text(), new byte[] {1, -2}, new byte[random.nextInt(9)]));

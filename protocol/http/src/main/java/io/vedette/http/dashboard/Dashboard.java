@@ -24,7 +24,6 @@ import java.util.concurrent.CompletionStage;
 public final class Dashboard {
   private static final CommandSpec FAILOVER = CommandTable.standard().find("sentinel|failover");
   private static final CommandSpec RESHARD = CommandTable.standard().find("sentinel|reshard");
-  private static final CommandSpec SLOW_LOG = CommandTable.standard().find("slowlog|get");
 
   /**
    * The security headers. They let the browser run and fetch only the dashboard's own files,
@@ -131,7 +130,7 @@ public final class Dashboard {
 
   /** Whether the response may contain key names or the arguments of commands. */
   public static boolean maySeeKeys(WebRequest request) {
-    return may(request, SLOW_LOG, "SLOWLOG", "GET");
+    return request.user().filter(User::maySeeKeys).isPresent();
   }
 
   private static boolean may(WebRequest request, CommandSpec spec, String... words) {

@@ -113,6 +113,7 @@ function shards(news) {
     const master = news.use[shard.master]?.copies[shard.name];
     const facts = master
       ? [number(master.keys) + ' keys', bytes(master.usedBytes), number(master.perSecond) + '/s',
+        master.verifiedAtMs ? 'verified ' + span(Math.max(1000, news.nowMs - master.verifiedAtMs)) + ' ago' : 'not verified yet',
         ...Object.entries(master.backlogMs).map(([job, ms]) => job.replace('_', ' ') + ' backlog ' + span(ms))].join(' · ')
       : 'slots ' + shard.slots;
     const symptoms = [

@@ -1,5 +1,7 @@
 package io.vedette.tests.simulation.healing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.vedette.protocol.topology.Shard;
 import io.vedette.protocol.topology.Topology;
 import io.vedette.tests.simulation.SimFaultLog;
@@ -8,6 +10,7 @@ import io.vedette.tests.simulation.recovery.NumberedWrites;
 import io.vedette.tests.simulation.recovery.WriteLocator;
 import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimNode;
+import io.vedette.tests.simulation.server.SimVerification;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
 import io.vedette.tests.simulation.world.SimProcess;
@@ -88,6 +91,7 @@ final class HealingSimulation {
       script.accept(simulation);
       simulation.repairAndRequireHealthy();
       simulation.bystanders.finish();
+      assertThat(new SimVerification(simulation.cluster, simulation.clients).findFault()).isEmpty();
     } finally {
       report.addAll(simulation.log.lines());
     }

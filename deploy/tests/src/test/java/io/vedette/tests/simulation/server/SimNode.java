@@ -17,6 +17,7 @@ import io.vedette.control.message.Role;
 import io.vedette.control.message.ToMember;
 import io.vedette.control.message.ToSentinel;
 import io.vedette.control.message.TopologyUpdate;
+import io.vedette.control.message.VerifyReport;
 import io.vedette.control.wire.ControlDirectives;
 import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.control.wire.SettingsReplicationAccess;
@@ -458,6 +459,7 @@ public final class SimNode extends SimStatefulProcess {
       case OverdueScript script -> forward(script.shard(), script);
       case CatchUp catchUp -> forward(catchUp.shard(), catchUp);
       case LeaseRequest request -> forward(request.appointment().shard(), request);
+      case VerifyReport report -> forward(report.shard(), report);
       case LeaseGrant grant -> forward(grant.appointment().shard(), grant);
       case TopologyUpdate update -> {
         switch (stored.offer(update.topology())) {

@@ -16,6 +16,7 @@ import io.vedette.tests.simulation.server.SimCluster;
 import io.vedette.tests.simulation.server.SimClusterLayout;
 import io.vedette.tests.simulation.server.SimSentinel;
 import io.vedette.tests.simulation.server.SimSentinelSettings;
+import io.vedette.tests.simulation.server.SimVerification;
 import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.workload.SimWorkload;
 import io.vedette.tests.simulation.world.Scheduler;
@@ -382,6 +383,7 @@ final class SiteSimulation {
     awaitHealthy(primary, standby);
     bystanders.get(standby).stop();
     bystanders.get(primary).finish();
+    assertThat(new SimVerification(primary.cluster(), operator).findFault()).isEmpty();
     Map<String, List<String>> lists = readLists(primary);
     long nowMs = operator.wallMs();
     await(

@@ -89,6 +89,7 @@ public final class ReplicaRole {
 
   private State state = State.DISCONNECTED;
   private int linkNumber;
+  private boolean wantsSnapshot;
 
   /** Whether the link has been told to stop reading. */
   private boolean isPaused;
@@ -175,12 +176,27 @@ public final class ReplicaRole {
     } else {
       disconnect();
     }
+    wantsSnapshot = false;
     log.keepBacklog();
     retries.onNewMaster();
     memory.resetBackoff();
     errorLogFilter.forget();
     copy.setMaster(master);
     connect();
+  }
+
+  /**
+   * Replaces the data by a snapshot of the present master. The copy keeps its history until that
+   * has arrived, so a failover meanwhile still finds its writes.
+   */
+  public void forceFullResync() {
+    disconnect();
+    wantsSnapshot = true;
+    connect();
+  }
+
+  private boolean offersHistory() {
+    return copy.hasHistory() && !wantsSnapshot;
   }
 
   /** Whether the link leads to a fenced copy instead of a master. */
@@ -240,8 +256,8 @@ public final class ReplicaRole {
             linkNumber,
             master().endpoint(),
             handshakeSettings(),
-            copy.hasHistory() ? history.id() : PsyncDecision.NO_HISTORY,
-            copy.hasHistory() ? log.offset() + 1 : -1,
+            offersHistory() ? history.id() : PsyncDecision.NO_HISTORY,
+            offersHistory() ? log.offset() + 1 : -1,
             takeover.isTakingOver(),
             copy.settings().timeoutMs));
   }
@@ -441,6 +457,7 @@ public final class ReplicaRole {
   private void loaded(LinkEvent.Loaded loaded, long nowMs) {
     replacement.prepareReplacement(loaded.origin().sharedBytes(), loaded.data().size() == 0);
     keyspace.adopt(loaded.data());
+    wantsSnapshot = false;
     memory.forgetSnapshot();
     updateReading();
     SnapshotIdentity identity = loaded.identity();
@@ -485,7 +502,7 @@ public final class ReplicaRole {
                 copy.runId(),
                 copy.epoch(),
                 Optional.empty(),
-                copy.hasHistory() ? history.path(log.offset()) : "");
+                offersHistory() ? history.path(log.offset()) : "");
     // The link outlasts later fences, so it must not count as a vote if its source becomes a
     // master.
     return master().isFenced() ? settings.withoutNode() : settings;

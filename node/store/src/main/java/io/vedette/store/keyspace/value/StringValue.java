@@ -280,6 +280,33 @@ public final class StringValue implements Value {
    * The view of a {@linkplain #isLarge large} string stays valid.
    */
   @Override
+  public ContentHash.Source freezeFor(ContentHash hash) {
+    if (!isLarge()) {
+      return () -> {
+        hash.addBytes(bytesInBuffer(), 0, length);
+        return false;
+      };
+    }
+    StringValue view = (StringValue) copy();
+    int[] position = {0};
+    return () -> {
+      byte[] piece = new byte[Math.min(SplitBytes.PIECE_BYTES, view.length - position[0])];
+      if (view.content instanceof PagedBytes pages) {
+        pages.copyTo(position[0], piece, 0, piece.length);
+      } else {
+        view.split().copyTo(position[0], piece, 0, piece.length);
+      }
+      hash.addBytes(piece, 0, piece.length);
+      position[0] += piece.length;
+      boolean hasMore = position[0] < view.length;
+      if (!hasMore) {
+        view.end();
+      }
+      return hasMore;
+    };
+  }
+
+  @Override
   public FrozenValue freeze() {
     if (content instanceof PagedBytes pages) {
       return new FrozenPages(pages.retain());

@@ -50,6 +50,12 @@ public interface Value {
    */
   FrozenValue freeze();
 
+  /**
+   * Like {@link #freeze}, for a hash of everything that must be equal on all copies of a shard. The
+   * hash does not depend on the encoding.
+   */
+  ContentHash.Source freezeFor(ContentHash hash);
+
   /** An earlier state of a value, which a transaction can return to. */
   interface Savepoint {
     /** Returns the value as it was. Savepoints of one value are used in reverse order. */

@@ -251,6 +251,11 @@ final class ExpiringHash extends HashValue implements PartlyExpiring {
   }
 
   @Override
+  HashValue readOnlyCopy() {
+    return new ExpiringHash(super.copy(), times.freeze());
+  }
+
+  @Override
   public FrozenValue freeze() {
     if (isPacked()) {
       return HashRdb.freeze(bytes(), from());

@@ -5,6 +5,7 @@ import io.vedette.store.command.Execution;
 import io.vedette.store.keyspace.Keyspace;
 import io.vedette.store.keyspace.layout.SplitBytes;
 import io.vedette.store.keyspace.table.ValueKind;
+import io.vedette.store.keyspace.value.ContentHash;
 import io.vedette.store.keyspace.value.EntryDigest;
 import io.vedette.store.keyspace.value.FrozenBytes;
 import io.vedette.store.keyspace.value.FrozenValue;
@@ -371,6 +372,27 @@ public sealed class HashValue extends MemberCollection permits ExpiringHash {
 
   /** Lets a subclass add a field's metadata to the digest. */
   void digestField(EntryDigest pair, byte[] field, int offset, int length) {}
+
+  @Override
+  public ContentHash.Source freezeFor(ContentHash hash) {
+    HashValue view = isPacked() ? this : readOnlyCopy();
+    PairVisitor adder =
+        (field, at, length, value, valueAt, valueLength) ->
+            hash.addText(field, at, length)
+                .addText(value, valueAt, valueLength)
+                .addNumber(view.expiresAtMs(field, at, length))
+                .endMember();
+    long[] cursor = {0};
+    return () -> {
+      cursor[0] = view.scan(cursor[0], ContentHash.MEMBERS_PER_CALL, adder);
+      return cursor[0] != 0;
+    };
+  }
+
+  /** Returns a copy of an unpacked hash that supports only lookups and scans. */
+  HashValue readOnlyCopy() {
+    return copy();
+  }
 
   @Override
   public FrozenValue freeze() {

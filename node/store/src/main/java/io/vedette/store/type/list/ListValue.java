@@ -2,6 +2,7 @@ package io.vedette.store.type.list;
 
 import io.vedette.store.keyspace.layout.ArraySource;
 import io.vedette.store.keyspace.table.ValueKind;
+import io.vedette.store.keyspace.value.ContentHash;
 import io.vedette.store.keyspace.value.EntryDigest;
 import io.vedette.store.keyspace.value.FrozenValue;
 import io.vedette.store.keyspace.value.PackableValue;
@@ -352,6 +353,20 @@ public final class ListValue extends PackableValue {
         digest.mix(text, 0, text.length);
       }
     }
+  }
+
+  @Override
+  public ContentHash.Source freezeFor(ContentHash hash) {
+    ListValue view = isPacked() ? this : copy();
+    int[] index = {0};
+    return () -> {
+      ListChunk chunk = view.chunk(index[0]++);
+      for (int at = chunk.start; at < chunk.end; at += PackedElement.bytesAt(chunk.bytes, at)) {
+        byte[] text = chunk.text(at);
+        hash.addText(text, 0, text.length);
+      }
+      return index[0] < view.chunks();
+    };
   }
 
   @Override

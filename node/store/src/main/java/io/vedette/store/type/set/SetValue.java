@@ -3,6 +3,7 @@ package io.vedette.store.type.set;
 import io.vedette.protocol.resp.Decimal;
 import io.vedette.store.keyspace.layout.SplitBytes;
 import io.vedette.store.keyspace.table.ValueKind;
+import io.vedette.store.keyspace.value.ContentHash;
 import io.vedette.store.keyspace.value.EntryDigest;
 import io.vedette.store.keyspace.value.FrozenBytes;
 import io.vedette.store.keyspace.value.FrozenValue;
@@ -375,6 +376,17 @@ public final class SetValue extends MemberCollection {
   @Override
   public void digestInto(EntryDigest digest) {
     forEach(digest::xor);
+  }
+
+  @Override
+  public ContentHash.Source freezeFor(ContentHash hash) {
+    SetValue view = isPacked() ? this : copy();
+    MemberVisitor adder = (member, at, length) -> hash.addText(member, at, length).endMember();
+    long[] cursor = {0};
+    return () -> {
+      cursor[0] = view.scan(cursor[0], ContentHash.MEMBERS_PER_CALL, adder);
+      return cursor[0] != 0;
+    };
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.vedette.store.type.stream;
 
 import io.vedette.store.keyspace.table.ValueKind;
+import io.vedette.store.keyspace.value.ContentHash;
 import io.vedette.store.keyspace.value.EntryDigest;
 import io.vedette.store.keyspace.value.FrozenValue;
 import io.vedette.store.keyspace.value.PackedLimits;
@@ -101,6 +102,11 @@ public final class StreamValue implements Value {
       digest.mix(id, 0, StreamId.write(entries.ms(), entries.seq(), '.', id, 0));
       entries.forEachText(digest::mix);
     }
+  }
+
+  @Override
+  public ContentHash.Source freezeFor(ContentHash hash) {
+    return new StreamHashSource(copy(), hash);
   }
 
   @Override

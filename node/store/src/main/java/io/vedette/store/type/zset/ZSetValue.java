@@ -1,6 +1,7 @@
 package io.vedette.store.type.zset;
 
 import io.vedette.store.keyspace.table.ValueKind;
+import io.vedette.store.keyspace.value.ContentHash;
 import io.vedette.store.keyspace.value.EntryDigest;
 import io.vedette.store.keyspace.value.FrozenBytes;
 import io.vedette.store.keyspace.value.FrozenValue;
@@ -410,6 +411,20 @@ public final class ZSetValue extends MemberCollection {
       pair.mix(score, 0, score.length);
       digest.xor(pair);
     }
+  }
+
+  @Override
+  public ContentHash.Source freezeFor(ContentHash hash) {
+    ZSetCursor all = (isPacked() ? this : copy()).all();
+    return () -> {
+      boolean hasMember = all.next();
+      if (hasMember) {
+        // Adding 0 removes the sign of a zero, which a listpack does not keep.
+        hash.addText(all.bytes(), all.offset(), all.length())
+            .addNumber(Double.doubleToLongBits(all.score() + 0.0));
+      }
+      return hasMember;
+    };
   }
 
   @Override
