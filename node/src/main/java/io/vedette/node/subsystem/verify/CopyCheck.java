@@ -126,12 +126,10 @@ final class CopyCheck {
       return;
     }
     slices++;
-    long untilNs = copy.clock().monotonicNs() + BackgroundScheduler.SLICE_NS;
     boolean hasMore;
     try {
-      do {
-        hasMore = walk.walk(1, SLICE_BYTES);
-      } while (hasMore && copy.clock().monotonicNs() - untilNs < 0);
+      // One segment of the key table takes less than a slice.
+      hasMore = walk.walk(1, SLICE_BYTES);
     } catch (RuntimeException | Error e) {
       // Usually out of memory. As in a snapshot, that must not stop the process.
       abort(e.toString());

@@ -13,7 +13,10 @@ import io.vedette.store.type.Types;
 import io.vedette.testkit.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,12 +60,16 @@ class SnapshotEntriesTest {
   }
 
   private byte[] loaded() throws Exception {
+    return load().digest(Types::value);
+  }
+
+  private Keyspace load() throws Exception {
     Keyspace fresh = new Keyspace(16, new Random(1), (database, key) -> {});
     RdbReader reader = new RdbReader(new SnapshotLoader(fresh));
     byte[] bytes = out.toByteArray();
     reader.feed(bytes, 0, bytes.length);
     assertThat(reader.isComplete()).isTrue();
-    return fresh.digest(Types::value);
+    return fresh;
   }
 
   @Test
@@ -89,6 +96,60 @@ class SnapshotEntriesTest {
       assertThat(loaded()).as("seed %d round %d", seed, round).isEqualTo(then);
       assertThat(keyspace.digest(Types::value)).isNotEqualTo(then);
     }
+  }
+
+  @Test
+  void digestsArePointInTimeAndIndependentOfTheEncoding() throws Exception {
+    for (int i = 0; i < 10_000; i++) {
+      write();
+      redis.run("XADD stream " + (i + 1) + "-1 f " + i);
+      redis.run("RPUSH list " + i);
+      redis.run("SADD set m" + i);
+      redis.run("HSETEX expiring EX 1000 FIELDS 1 f" + i + " " + i);
+    }
+    redis.run("XGROUP CREATE stream g 0");
+    redis.run("XREADGROUP GROUP g c COUNT 9000 STREAMS stream >");
+    redis.run("SETRANGE string 500000 x");
+    // A reload packs this set again.
+    redis.run("SADD shrunk 1 2 " + "x".repeat(5_000));
+    redis.run("SREM shrunk " + "x".repeat(5_000));
+    for (SnapshotSource.Walk all = begin(); all.walk(1_000, 1 << 20); ) {}
+    Map<String, Long> reloaded = digests(load(), () -> {});
+
+    Map<String, Long> underWrites =
+        digests(
+            keyspace,
+            () -> {
+              int n = 1 + random.nextInt(10_000);
+              write();
+              redis.run("XDEL stream " + n + "-1");
+              redis.run("XACK stream g " + n + "-1");
+              redis.run("LSET list " + (n - 1) + " changed");
+              redis.run("SREM set m" + n);
+              redis.run("HPERSIST expiring FIELDS 1 f" + n);
+              redis.run("SETRANGE string " + 50 * n + " y");
+            });
+
+    assertThat(underWrites).as("seed %d", seed).isEqualTo(reloaded);
+    Map<String, Long> later = digests(keyspace, () -> {});
+    assertThat(List.of("stream", "list", "set", "expiring", "string", "ranks"))
+        .noneMatch(key -> later.get(key).equals(reloaded.get(key)));
+  }
+
+  private static Map<String, Long> digests(Keyspace of, Runnable betweenSlices) {
+    Map<String, Long> digests = new HashMap<>();
+    DigestOutput.Listener listener =
+        (_, key, at, length, _, digest) ->
+            digests.merge(
+                new String(key, at, length, StandardCharsets.US_ASCII), digest, Long::sum);
+    SnapshotSource.Walk walk =
+        new KeyspaceSnapshots(of, () -> false, () -> 0)
+            .beginDigests(SlotSet.NONE, listener, () -> {})
+            .orElseThrow();
+    while (walk.walk(1, 2_000)) {
+      betweenSlices.run();
+    }
+    return digests;
   }
 
   @Test

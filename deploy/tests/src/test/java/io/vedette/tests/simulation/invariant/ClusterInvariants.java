@@ -114,12 +114,22 @@ public final class ClusterInvariants {
           onFailoverAnswer(ack);
       case FenceAck ack
           when ack.role() == CopyRole.MASTER
+              && isFromAppointedMaster(ack)
               && ack.asked() > failoverFences.getOrDefault(List.of(ack.shard(), ack.node()), 0L) ->
           handovers.merge(
               ack.shard(), ack, (first, next) -> next.asked() > first.asked() ? next : first);
       case CatchUp request when appends.isPromised() -> checkSlotSource(request);
       case null, default -> {}
     }
+  }
+
+  /** A replaced master that has missed the new topology also answers as a master. */
+  private boolean isFromAppointedMaster(FenceAck ack) {
+    return consensus
+        .committed()
+        .shard(ack.shard())
+        .filter(it -> it.master().equals(ack.node()))
+        .isPresent();
   }
 
   /** An election needs the answer of a member, because the master may not know any other copy. */

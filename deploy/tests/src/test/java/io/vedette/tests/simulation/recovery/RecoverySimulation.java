@@ -7,6 +7,7 @@ import io.vedette.tests.simulation.SimulationAborted;
 import io.vedette.tests.simulation.bystander.Bystanders;
 import io.vedette.tests.simulation.recovery.WriteLocator.Holder;
 import io.vedette.tests.simulation.server.SimCluster;
+import io.vedette.tests.simulation.server.SimVerification;
 import io.vedette.tests.simulation.workload.SimViolation;
 import io.vedette.tests.simulation.world.FaultScheduler;
 import io.vedette.tests.simulation.world.Scheduler;
@@ -164,6 +165,9 @@ final class RecoverySimulation {
     }
     bystanders.finish();
     checkFinalState();
+    new SimVerification(cluster, clients)
+        .findFault()
+        .ifPresent(it -> violations.add(new SimViolation(SimViolation.Kind.REPLICA_DIFFERS, it)));
   }
 
   private void injectAndRepair(List<RecoveryFault> round) {
