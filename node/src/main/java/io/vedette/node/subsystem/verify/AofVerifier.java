@@ -12,14 +12,20 @@ import io.vedette.protocol.aof.AofSource;
 import io.vedette.protocol.aof.AofVisitor;
 import io.vedette.protocol.rdb.Crc64;
 import io.vedette.protocol.rdb.RdbFormat;
+import io.vedette.protocol.rdb.RdbReader;
+import io.vedette.protocol.rdb.check.RdbCheck;
+import io.vedette.protocol.rdb.error.RdbException;
 import io.vedette.runtime.file.FileErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,13 +40,17 @@ final class AofVerifier implements AofVisitor {
   private static final long PAUSE_NS_PER_BYTE = 20;
 
   private static final int PIECE_BYTES = 128 * 1024;
+  private static final int MAX_ATTEMPTS = 4;
+
+  /** The start of a base file, which has its offset. */
+  private static final int HEAD_BYTES = 1024;
 
   private final AofLocation place;
   private final long writtenOffset;
   private final AtomicLong readBytes = new AtomicLong();
   private volatile boolean isCanceled;
 
-  /** The offset at which the previous incremental file ends; -1 if that is unknown. */
+  /** The offset at which the previous file ends; -1 if that is unknown. */
   private long previousEnd;
 
   /**
@@ -62,11 +72,12 @@ final class AofVerifier implements AofVisitor {
   }
 
   /**
-   * Describes the first damage. A rewrite truncates and deletes files during the check, so damage
-   * counts only if it shows twice with the same manifest.
+   * Describes the first damage. A rewrite can delete a file before it is opened, or shorten the one
+   * that it closes, so damage counts only if it shows twice with the same manifest.
    */
   Optional<String> findDamage() throws IOException {
-    for (byte[] failed = null; ; ) {
+    byte[] failed = null;
+    for (int i = 0; i < MAX_ATTEMPTS; i++) {
       byte[] manifest = Files.readAllBytes(place.manifest());
       Optional<String> damage = check(manifest);
       if (damage.isEmpty()
@@ -76,29 +87,39 @@ final class AofVerifier implements AofVisitor {
       }
       failed = manifest;
     }
+    throw new IOException("rewrites keep replacing the files");
   }
 
-  private Optional<String> check(byte[] manifest) {
+  private Optional<String> check(byte[] manifest) throws IOException {
     String name = place.manifest().getFileName().toString();
+    List<FileChannel> channels = new ArrayList<>();
     previousEnd = -1;
     try {
       List<AofFile> files = AofManifest.parse(manifest).toLoad();
+      // An open file stays readable when a rewrite deletes it.
       for (AofFile file : files) {
         name = file.name();
-        try (FileChannel channel = FileChannel.open(place.directory().resolve(name))) {
-          AofSource source = new AofSource((into, at) -> read(channel, into, at), channel.size());
-          if (file.kind() != AofFile.Kind.BASE) {
-            checkIncrement(source, file.equals(files.getLast()));
-          } else if (name.endsWith(".rdb")) {
-            checkBase(source);
-          }
+        channels.add(FileChannel.open(place.directory().resolve(name)));
+      }
+      for (int i = 0; i < files.size(); i++) {
+        name = files.get(i).name();
+        FileChannel channel = channels.get(i);
+        AofSource source = new AofSource((into, at) -> read(channel, into, at), channel.size());
+        if (files.get(i).kind() != AofFile.Kind.BASE) {
+          checkIncrement(source, i == files.size() - 1);
+        } else if (name.endsWith(".rdb")) {
+          checkBase(source);
         }
       }
       return Optional.empty();
-    } catch (AofException e) {
+    } catch (AofException | RdbException e) {
       return Optional.of(name + ": " + e.getMessage());
     } catch (IOException e) {
       return Optional.of(name + ": " + FileErrors.reason(e));
+    } finally {
+      for (FileChannel channel : channels) {
+        channel.close();
+      }
     }
   }
 
@@ -113,7 +134,7 @@ final class AofVerifier implements AofVisitor {
     return count;
   }
 
-  private static void checkBase(AofSource source) throws IOException, AofException {
+  private void checkBase(AofSource source) throws IOException, AofException, RdbException {
     long end = source.sizeBytes() - Long.BYTES;
     if (end <= 0) {
       throw new AofException("the file is truncated");
@@ -130,6 +151,11 @@ final class AofVerifier implements AofVisitor {
     if (piece.getLong(1) != crc && !hasNoChecksum) {
       throw new AofException("wrong checksum");
     }
+    source.readFully(piece.clear().limit((int) Math.min(HEAD_BYTES, end)), 0);
+    Map<String, String> fields = new HashMap<>();
+    new RdbReader(new RdbCheck(0, fields::put)).feed(piece.array(), 0, piece.limit());
+    previousEnd =
+        fields.containsKey("vedette-epoch") ? Long.parseLong(fields.get("repl-offset")) : -1;
   }
 
   private void checkIncrement(AofSource source, boolean isLast) throws IOException, AofException {

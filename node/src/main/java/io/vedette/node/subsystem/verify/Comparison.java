@@ -48,6 +48,8 @@ final class Comparison {
     }
     if (report.state() == State.FAILED) {
       fail(node, report.detail());
+    } else if (report.state() != State.RUNNING && report.buckets().size() != KeyDigests.BUCKETS) {
+      fail(node, "its report is malformed");
     } else if (report.state() != State.RUNNING) {
       pending.remove(node);
       finished.put(node, report);

@@ -153,7 +153,7 @@ final class CopyCheck {
     AppendOnlyFile file = aof.appendOnly();
     if (!(aof.place().orElse(null) instanceof AofLocation place) || file.writeRefusal() != null) {
       abort("its AOF is incomplete, or its disk fails");
-    } else if (file.writtenOffset() < awaitedOffset) {
+    } else if (file.kernelOffset() < awaitedOffset) {
       file.requestWrite(awaitedOffset);
     } else if (verifier == null) {
       phase = phase.transitionTo(Phase.READING_AOF);

@@ -31,12 +31,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.BitSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,8 +68,14 @@ public final class VerifySubsystem implements Subsystem, ReplicationListener {
 
   private static final Logger LOG = LoggerFactory.getLogger("Server");
   private static final String TOPOLOGY_CHANGES = "the topology is changing";
-  private static final String MARK = "mark";
-  private static final String END = "end";
+
+  /** Has the mark's number, the topology's version, and the suspect buckets. */
+  private static final Pattern MARK =
+      Pattern.compile("mark (\\d{1,18}) (\\S+) ((?:\\p{XDigit}{2})*+)");
+
+  /** Has the nodes that must rewrite their AOF, and the {@link LastVerification}. */
+  private static final Pattern END = Pattern.compile("end (\\S*) (.*)");
+
   private static final long REPORT_INTERVAL_MS = 1_000;
 
   /** A report can be lost, so a replica sends its last one this often. */
@@ -115,6 +123,9 @@ public final class VerifySubsystem implements Subsystem, ReplicationListener {
 
   private Verification result;
 
+  /** The last check's final entry, until the master may append it; otherwise null. */
+  private String unsentEnd;
+
   /**
    * @param disk runs blocking tasks on another thread
    */
@@ -136,7 +147,7 @@ public final class VerifySubsystem implements Subsystem, ReplicationListener {
     this.isMemoryShort = isMemoryShort;
     this.disk = disk;
     this.file = directory.resolve("last-verification");
-    this.prefix = "vedette-verify:" + member.shard() + "\t";
+    this.prefix = "vedette-verify:" + member.shard() + " ";
     this.own = new CopyCheck(copy, snapshots, aof, replication::offset, disk);
     this.result = Verification.impossible(member.shard(), "the node has restarted");
     stream.executor().onNote(prefix, this::onEntry);
@@ -252,6 +263,7 @@ public final class VerifySubsystem implements Subsystem, ReplicationListener {
   }
 
   private void lead(long nowMs) {
+    sendEnd();
     if (step == Step.IDLE && isDue()) {
       request();
     }
@@ -296,15 +308,17 @@ public final class VerifySubsystem implements Subsystem, ReplicationListener {
 
   private void appendMark(Step next, BitSet suspects, long nowMs) {
     step = step.transitionTo(next);
-    long mark = copy.random().nextLong();
+    long mark = copy.random().nextInt() & Integer.MAX_VALUE;
     Shard shard = shard().orElseThrow();
     List<String> nodes =
         Stream.concat(Stream.of(shard.master()), shard.replicas().stream().map(CopyLocation::node))
             .toList();
     open = new Comparison(mark, replication.offset(), nodes, nowMs);
     offlineReplicas().forEach(node -> open.fail(node, "it is not connected, or in a full resync"));
-    String buckets = Base64.getEncoder().encodeToString(suspects.toByteArray());
-    publish(MARK, Long.toString(mark), topology.version().toString(), buckets);
+    String buckets = HexFormat.of().formatHex(suspects.toByteArray());
+    String entry = "mark " + mark + " " + topology.version() + " " + buckets;
+    append(entry);
+    onEntry(entry);
   }
 
   private void finish(List<String> keys) {
@@ -325,42 +339,49 @@ public final class VerifySubsystem implements Subsystem, ReplicationListener {
         result.isConclusive()
             ? new LastVerification(nowMs, result.outcome(), result.summary())
             : last;
-    publish(END, String.join(" ", rewritable), latest.encode());
+    unsentEnd = "end " + String.join(",", rewritable) + " " + latest.encode();
+    onEntry(unsentEnd);
+    sendEnd();
   }
 
-  /** Appends an entry to the stream if this copy still may, and applies it here. */
-  private void publish(String... fields) {
-    String entry = String.join("\t", fields);
-    if (mayAppend()) {
-      replication.log().appendControl(CommandText.of("REPLCONF", "capa", prefix + entry));
+  private void sendEnd() {
+    if (unsentEnd != null && mayAppend()) {
+      append(unsentEnd);
+      unsentEnd = null;
+    } else if (replication.isReplica()) {
+      unsentEnd = null;
     }
-    onEntry(entry);
+  }
+
+  private void append(String entry) {
+    replication.log().appendControl(CommandText.of("REPLCONF", "capa", prefix + entry));
   }
 
   // ---- every copy
 
   private void onEntry(String entry) {
-    String[] fields = entry.split("\t", -1);
     // A standby receives the entries of another cluster.
     if (!topology.site().role().ownsStreams() || shard().isEmpty()) {
       return;
     }
-    if (fields[0].equals(MARK)) {
-      BitSet suspects = BitSet.valueOf(Base64.getDecoder().decode(fields[3]));
-      own.begin(Long.parseLong(fields[1]), shard().get().slots(), suspects);
-      if (!fields[2].equals(topology.version().toString())) {
+    Matcher mark = MARK.matcher(entry);
+    Matcher end = END.matcher(entry);
+    if (mark.matches()) {
+      BitSet suspects = BitSet.valueOf(HexFormat.of().parseHex(mark.group(3)));
+      own.begin(Long.parseLong(mark.group(1)), shard().get().slots(), suspects);
+      if (!mark.group(2).equals(topology.version().toString())) {
         own.abort(TOPOLOGY_CHANGES);
       }
       reportsLeft = FINAL_REPORTS;
       reportDueMs = Long.MIN_VALUE;
-    } else if (fields[0].equals(END)) {
+    } else if (end.matches()) {
       own.abort("the check has ended");
       reportsLeft = 0;
-      if (List.of(fields[1].split(" ")).contains(member.node().name())) {
+      if (List.of(end.group(1).split(",")).contains(member.node().name())) {
         LOG.warn("Rewriting the AOF of {}, because it is damaged", member.shard());
         aof.appendOnly().requestRewrite();
       }
-      store(LastVerification.parse(fields[2]));
+      store(LastVerification.parse(end.group(2)));
     }
   }
 
@@ -402,7 +423,9 @@ public final class VerifySubsystem implements Subsystem, ReplicationListener {
 
   @Override
   public long idleUntilMs() {
-    return step == Step.IDLE && reportsLeft == 0 ? TickPacer.IDLE : TickPacer.BUSY;
+    return step == Step.IDLE && reportsLeft == 0 && unsentEnd == null
+        ? TickPacer.IDLE
+        : TickPacer.BUSY;
   }
 
   @Override

@@ -9,10 +9,12 @@ import io.vedette.control.message.Incident;
 import io.vedette.control.message.VerifyReport;
 import io.vedette.node.engine.execution.ReplicationStreamExecutor;
 import io.vedette.protocol.resp.CommandBatch;
+import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.Shard;
 import io.vedette.testkit.Seeds;
 import io.vedette.tests.simulation.QuietServerLogs;
+import io.vedette.tests.simulation.disk.SimDisk;
 import io.vedette.tests.simulation.workload.SimRespConnection;
 import io.vedette.tests.simulation.world.Scheduler;
 import io.vedette.tests.simulation.world.SimNetwork;
@@ -21,6 +23,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
@@ -161,6 +164,63 @@ class VerifySimTest {
     assertThat(texts(verification.verify(SHARD).get("damaged-aofs"))).hasSize(1);
   }
 
+  @Test
+  void aBaseFromAnEarlierRewriteIsDamage() throws IOException {
+    startWithData();
+    SimDisk disk = node(1).disk();
+    Map<String, String> before = disk.contents();
+    send(node(1), "BGREWRITEAOF");
+    scheduler.runFor(1_000);
+
+    String base = fileOf(disk.contents(), ".base.rdb").getKey();
+    disk.deleteAll(base);
+    Files.write(
+        disk.directory("node").resolve(base),
+        fileOf(before, ".base.rdb").getValue().getBytes(StandardCharsets.ISO_8859_1));
+    verification.start(SHARD);
+
+    assertThat(verification.awaitResult(SHARD).get("summary").text()).contains("does not continue");
+  }
+
+  @Test
+  void theResultReachesTheReplicasAfterAPauseOfTheWrites() throws IOException {
+    startWithData();
+    flipByte(node(1), ".incr.aof");
+    verification.start(SHARD);
+    assertThat(scheduler.stepUntil(node(0).copy(SHARD).keyspace()::hasSnapshot, TIMEOUT_MS))
+        .isTrue();
+    send(node(0), "CLIENT PAUSE 2000 WRITE");
+
+    assertThat(verification.awaitResult(SHARD).get("outcome").text()).isEqualTo("damaged-aof");
+    scheduler.runFor(4_000);
+
+    assertThat(verification.findFault()).isEmpty();
+  }
+
+  @Test
+  void clocksThatDifferRaiseNoAlarm() {
+    startWithData();
+    node(0).advanceWallClock(500);
+    call("XADD jobs 2-1 f v");
+    call("XREADGROUP GROUP g c STREAMS jobs >");
+    call("SET brief 1 PX 200");
+
+    assertThat(verification.findFault()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "mark", "mark x 1.1 ", "mark 1 1.1 f", "end", "end  x y", "later"})
+  void aMalformedEntryIsIgnored(String entry) {
+    startWithData();
+
+    node(0)
+        .replication(SHARD)
+        .log()
+        .appendControl(CommandText.of("REPLCONF", "capa", "vedette-verify:" + SHARD + " " + entry));
+
+    assertThat(verification.findFault()).isEmpty();
+  }
+
   /** Disturbs checks at increasing delays, so that each of their steps is hit. */
   @ParameterizedTest
   @ValueSource(strings = {"BGSAVE", "BGREWRITEAOF", "FLUSHALL", "kill 0", "kill 1", "handover"})
@@ -299,12 +359,15 @@ class VerifySimTest {
         .execute(batch, 0, 0);
   }
 
+  private static Map.Entry<String, String> fileOf(Map<String, String> files, String suffix) {
+    return files.entrySet().stream()
+        .filter(it -> it.getKey().endsWith(suffix))
+        .findAny()
+        .orElseThrow();
+  }
+
   private static void flipByte(SimNode node, String suffix) throws IOException {
-    Map.Entry<String, String> file =
-        node.disk().contents().entrySet().stream()
-            .filter(it -> it.getKey().endsWith(suffix))
-            .findFirst()
-            .orElseThrow();
+    Map.Entry<String, String> file = fileOf(node.disk().contents(), suffix);
     int at = Math.min(200, file.getValue().length() / 2);
     try (FileChannel channel =
         FileChannel.open(

@@ -9,8 +9,8 @@ import io.vedette.store.type.stream.group.StreamGroup;
 import java.util.Iterator;
 
 /**
- * Hashes a stream's entries, IDs, groups, consumers and pending entries. It omits the consumers'
- * times and the idempotent producers, which follow each copy's own clock.
+ * Hashes a stream's entries, IDs, groups, consumers and pending entries. It omits the times of
+ * consumers and deliveries, and the idempotent producers, which depend on each copy's own clock.
  */
 final class StreamHashSource implements ContentHash.Source {
   private final ContentHash hash;
@@ -34,7 +34,7 @@ final class StreamHashSource implements ContentHash.Source {
       hash.addNumber(entries.ms()).addNumber(entries.seq());
       entries.forEachText(hash::addText);
     } else if (pending != null && !pending.isAtEnd()) {
-      add(pending.id()).addNumber(pending.timeMs()).addNumber(pending.deliveries());
+      add(pending.id()).addNumber(pending.deliveries());
       add(group.numbered(pending.consumer()).name());
       pending.next();
     } else if (groups.hasNext()) {
