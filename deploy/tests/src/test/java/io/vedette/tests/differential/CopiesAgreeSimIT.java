@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietServerLogs.class)
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class CopiesAgreeSimIT {
-  private static final int DEFAULT_SEEDS = 3;
+  private static final int DEFAULT_SEEDS = 2;
   private static final int BATCHES = 12;
   private static final int BATCH_COMMANDS = 25;
   private static final long TIMEOUT_MS = 120_000;

@@ -23,6 +23,8 @@ import java.util.function.LongSupplier;
  * reads the append-only file on a disk thread. Confined to the shard's thread.
  */
 final class CopyCheck {
+  static final String SNAPSHOT_RUNS = "a snapshot or a long script is running";
+
   private static final int SLICE_BYTES = 64 * 1024;
 
   private enum Phase implements ProtocolState<Phase> {
@@ -85,8 +87,8 @@ final class CopyCheck {
     readsAof = suspects.isEmpty();
     digests = new KeyDigests(suspects);
     state = State.RUNNING;
-    phase = phase.transitionTo(Phase.WALKING);
-    Runnable giveWay = () -> abort(VerifySubsystem.SNAPSHOT_RUNS);
+    transitionTo(Phase.WALKING);
+    Runnable giveWay = () -> abort(SNAPSHOT_RUNS);
     snapshots.beginDigests(slots, digests, giveWay).ifPresentOrElse(it -> walk = it, giveWay);
     job.request();
   }
@@ -99,13 +101,17 @@ final class CopyCheck {
   }
 
   private void end(State result, String reason) {
-    phase = phase.transitionTo(Phase.ENDED);
+    transitionTo(Phase.ENDED);
     state = result;
     detail = reason;
     closeWalk();
     if (verifier != null) {
       verifier.cancel();
     }
+  }
+
+  private void transitionTo(Phase next) {
+    phase = phase.transitionTo(next);
   }
 
   private void closeWalk() {
@@ -140,7 +146,7 @@ final class CopyCheck {
     } else if (readsAof && aof.appendOnly().isEnabled()) {
       closeWalk();
       awaitedOffset = streamOffset.getAsLong();
-      phase = phase.transitionTo(Phase.AWAITING_AOF);
+      transitionTo(Phase.AWAITING_AOF);
     } else {
       end(State.AOF_NOT_READ, "");
     }
@@ -156,7 +162,7 @@ final class CopyCheck {
     } else if (file.kernelOffset() < awaitedOffset) {
       file.requestWrite(awaitedOffset);
     } else if (verifier == null) {
-      phase = phase.transitionTo(Phase.READING_AOF);
+      transitionTo(Phase.READING_AOF);
       AofVerifier started = new AofVerifier(place, awaitedOffset);
       verifier = started;
       disk.execute(() -> copy.ports().inbox().tell(read(started)));

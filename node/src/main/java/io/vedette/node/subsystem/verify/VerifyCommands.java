@@ -23,7 +23,7 @@ import java.util.Map;
 final class VerifyCommands {
   private VerifyCommands() {}
 
-  static void register(Commands commands, VerifySubsystem checks, Replication replication) {
+  static void register(Commands commands, ShardCheck checks, Replication replication) {
     commands.register(
         "vedette|verify",
         x -> {
