@@ -1,5 +1,6 @@
 package io.vedette.drill;
 
+import io.vedette.protocol.status.UpgradeView;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
@@ -115,7 +116,8 @@ public final class ChaosDrill {
       progress("running the final checks");
       checkLockTables();
       load.verify();
-      checkCopies();
+      // Before the upgrade is finished, no retry can succeed.
+      checkCopies(view.upgrade().filter(UpgradeView::isRollbackPossible).isPresent() ? Duration.ZERO : recoveryTimeout);
     } finally {
       load.stop();
       load.deleteKeys();
@@ -183,9 +185,9 @@ public final class ChaosDrill {
     }
   }
 
-  private void checkCopies() {
+  private void checkCopies(Duration retryTime) {
     try {
-      VerifyClient client = new VerifyClient(cluster.roster().get(), READY_TIMEOUT, this::progress);
+      VerifyClient client = new VerifyClient(cluster.roster().get(), retryTime, this::progress);
       for (String shard : client.shards()) {
         Verification result = client.verify(shard);
         if (result.outcome().isFault()) {

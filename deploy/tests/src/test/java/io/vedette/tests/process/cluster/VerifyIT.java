@@ -22,6 +22,8 @@ class VerifyIT {
     try (TestDeployment started =
         TestDeployment.embed("verify", 1, "appendonly=yes", TestDeployment.TOLERATE_STALLS)) {
       cluster = started;
+      // A check that finds a difference is not repeated for a copy that lacks its first AOF.
+      awaitOutput("verify", "3 copies agree; 3 AOFs load");
       try (RespClient client = cluster.connect()) {
         client.require("SET", "user:17", "replicated");
         client.require(

@@ -114,6 +114,7 @@ class ClusterFileSlipsIT {
     // A running process would repair its files while this loop still changes them.
     ProcessId.signal("STOP", all);
     try {
+      await().atMost(WAIT_TIMEOUT).until(() -> all.stream().allMatch(ProcessId::isHalted));
       for (Path directory : directories) {
         for (Path file : target == Target.FILES ? ownFiles(directory) : List.of(directory)) {
           slip.apply(file, older.resolve(directory.getParent().relativize(file)));

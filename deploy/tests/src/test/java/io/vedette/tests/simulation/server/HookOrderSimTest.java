@@ -55,7 +55,8 @@ class HookOrderSimTest {
         Keyspace Access Client Diagnostics Confirm Replication Snapshot Aof LostWrites
         SharedBacklog ReplacedFiles Recovery Memory Debug PubSub Tracking Shutdown
         ConditionReporter Control Slots Cluster Transaction DamagedFiles Drill DatabaseConfigCommand
-        ServingState CommandPipeline Script Server ExactlyOnce ScriptFailover Site Cut ServingLog
+        ServingState CommandPipeline Script Server ExactlyOnce ScriptFailover Site Cut Verify
+        ServingLog
         """);
   }
 
