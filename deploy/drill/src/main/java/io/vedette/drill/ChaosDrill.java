@@ -1,6 +1,5 @@
 package io.vedette.drill;
 
-import io.vedette.protocol.status.UpgradeView;
 import io.vedette.cluster.ClusterException;
 import io.vedette.cluster.view.ClusterView;
 import io.vedette.cluster.view.ShardView;
@@ -22,6 +21,7 @@ import io.vedette.drill.workload.ChaosLoad;
 import io.vedette.drill.workload.ChaosWorkload;
 import io.vedette.drill.workload.Statistics;
 import io.vedette.protocol.health.Verification;
+import io.vedette.protocol.status.UpgradeView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -117,7 +117,10 @@ public final class ChaosDrill {
       checkLockTables();
       load.verify();
       // Before the upgrade is finished, no retry can succeed.
-      checkCopies(view.upgrade().filter(UpgradeView::isRollbackPossible).isPresent() ? Duration.ZERO : recoveryTimeout);
+      checkCopies(
+          view.upgrade().filter(UpgradeView::isRollbackPossible).isPresent()
+              ? Duration.ZERO
+              : recoveryTimeout);
     } finally {
       load.stop();
       load.deleteKeys();

@@ -129,7 +129,12 @@ final class Comparison {
       parts.add(describeDifference(agreeing, differing, keys.size()));
     } else if (compared.size() > 1 || failures.isEmpty()) {
       parts.add(
-          String.format(Locale.ROOT, "%,d key%s at offset %d  ", keyCount, keyCount == 1 ? "" : "s", offset)
+          String.format(
+                  Locale.ROOT,
+                  "%,d key%s at offset %d  ",
+                  keyCount,
+                  keyCount == 1 ? "" : "s",
+                  offset)
               + (compared.size() == 1 ? "only one copy" : compared.size() + " copies agree"));
     }
     long loading = compared.stream().filter(it -> is(it, State.AOF_LOADS)).count();

@@ -1,8 +1,8 @@
 package io.vedette.control.wire;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.netty.channel.EventLoop;
 import io.vedette.control.message.ControlMessage;
@@ -135,7 +135,8 @@ class ControlTransportTest {
         origin.users().deliver(List.of(freeAddress())).get();
         assumeTrue(
             applied.containsValue("from " + origin)
-                || TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) < ChangeDelivery.TIMEOUT_MS,
+                || TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs)
+                    < ChangeDelivery.TIMEOUT_MS,
             "the delivery has given up on a stalled thread");
         assertThat(applied).containsEntry("anna", "from " + origin);
       }
@@ -152,11 +153,10 @@ class ControlTransportTest {
       CompletableFuture<Void> blocked = new CompletableFuture<>();
       paused
           .thread()
-          .execute(
-              () -> {
-                blocked.complete(null);
-                resumed.join();
-              });
+          .execute(() -> {
+            blocked.complete(null);
+            resumed.join();
+          });
       // An event loop may read its sockets before it runs a queued task.
       blocked.join();
 

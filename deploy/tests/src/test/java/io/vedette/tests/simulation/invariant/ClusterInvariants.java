@@ -1,6 +1,7 @@
 package io.vedette.tests.simulation.invariant;
 
 import io.vedette.control.message.CatchUp;
+import io.vedette.control.message.CaughtUp;
 import io.vedette.control.message.CopyRole;
 import io.vedette.control.message.Fence;
 import io.vedette.control.message.FenceAck;
@@ -43,6 +44,11 @@ public final class ClusterInvariants {
 
   /** For each shard, the last answer to such a fence. */
   private final Map<String, FenceAck> failoverAnswers = new HashMap<>();
+
+  /**
+   * By a target's history and a position in its source: its offset when first asked to catch up.
+   */
+  private final Map<List<Object>, Long> importedOffsets = new HashMap<>();
 
   private boolean isCheckScheduled;
 
@@ -118,7 +124,11 @@ public final class ClusterInvariants {
               && ack.asked() > failoverFences.getOrDefault(List.of(ack.shard(), ack.node()), 0L) ->
           handovers.merge(
               ack.shard(), ack, (first, next) -> next.asked() > first.asked() ? next : first);
-      case CatchUp request when appends.isPromised() -> checkSlotSource(request);
+      case CatchUp request when appends.isPromised() -> {
+        checkSlotSource(request);
+        recordImported(request);
+      }
+      case CaughtUp reply -> checkSlotTarget(reply);
       case null, default -> {}
     }
   }
@@ -180,6 +190,35 @@ public final class ClusterInvariants {
               copy,
               source);
         }
+      }
+    }
+  }
+
+  private void recordImported(CatchUp request) {
+    ShardCopies copies = copies();
+    copies
+        .of(request.shard())
+        .filter(copies::isAppointed)
+        .forEach(target ->
+            importedOffsets.putIfAbsent(
+                List.of(target.progress().replId(), request.replicationId(), request.offset()),
+                target.writtenOffset()));
+  }
+
+  /** The target's reply lets the slots change owner, so a failover must keep what it imported. */
+  private void checkSlotTarget(CaughtUp reply) {
+    ShardCopies copies = copies();
+    for (CopyInspector target : copies.of(reply.shard()).filter(copies::isAppointed).toList()) {
+      long imported =
+          importedOffsets.getOrDefault(
+              List.of(target.progress().replId(), reply.replicationId(), reply.offset()), 0L);
+      for (CopyInspector copy : copies.electable(reply.shard())) {
+        require(
+            !target.node().host().equals(reply.node())
+                || copy.progress().appliedOffset() >= imported,
+            "%s could be elected, but lacks writes that %s has imported with its slots",
+            copy,
+            target);
       }
     }
   }
