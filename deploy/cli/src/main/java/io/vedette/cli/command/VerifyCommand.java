@@ -72,6 +72,7 @@ final class VerifyCommand implements Callable<Integer> {
 
   private void run(List<Verification> results) {
     ClusterException.require(node != null || !isForced, "--force needs --repair NODE");
+    ClusterException.require(retrySeconds >= 0, "--retry must not be negative");
     ClusterInventory inventory = cluster.inventory();
     ClusterException.require(
         node == null
@@ -88,7 +89,7 @@ final class VerifyCommand implements Callable<Integer> {
         if (refusal.isPresent()) {
           System.err.println("vedette: " + name + " is not repaired: " + refusal.get());
         } else {
-          client.repair(name, node);
+          client.repair(results.getLast(), node);
           results.set(results.size() - 1, print(client.verify(name)));
         }
       }

@@ -45,34 +45,40 @@ public record VerifyClient(
         .orElseThrow(() -> new ClusterException("no shard is named " + shard));
   }
 
-  /** Verifies a shard. */
+  /** Verifies a shard, and tries again while a copy is not compared. */
   public Verification verify(String shard) {
-    // The time counts from the first failure, because one attempt can take minutes.
     Verification result = attempt(shard);
+    // The time counts from the first failure, because one attempt can take minutes.
     long endMs = MonotonicClock.nowMs() + retryTime.toMillis();
-    String reported = "";
-    while (result.outcome() == Outcome.INCOMPLETE && MonotonicClock.nowMs() < endMs) {
-      if (reported.isEmpty()) {
-        reported =
-            shard
-                + ": "
-                + result.summary()
-                + "; trying again for up to "
-                + retryTime.toSeconds()
-                + " s";
-        progress.accept(reported);
-      }
+    if (needsRetry(result) && retryTime.isPositive()) {
+      progress.accept(
+          shard + ": " + result.summary() + "; trying again for " + retryTime.toSeconds() + " s");
+    }
+    while (needsRetry(result) && MonotonicClock.nowMs() < endMs) {
       PollSleep.ms(RETRY_MS);
-      result = attempt(shard);
+      Verification next = attempt(shard);
+      boolean hidesFault = result.outcome().isFault() && next.outcome() == Outcome.INCOMPLETE;
+      result = hidesFault ? result : next;
     }
     return result;
+  }
+
+  /** Another check would not find a damaged file that has been rewritten. */
+  private static boolean needsRetry(Verification result) {
+    return result.outcome() == Outcome.INCOMPLETE
+        || result.outcome() == Outcome.DIFFERENT && !result.notCompared().isEmpty();
   }
 
   private Verification attempt(String shard) {
     Address master = SentinelReport.addressOf(find(shard).master());
     try (RespClient client = RespClient.connect(master, TIMEOUT_MS, inventory.access())) {
       Reply reply = client.call("VEDETTE", "VERIFY", "START");
-      ClusterException.require(!reply.is(ErrorCode.NOPERM), reply.text());
+      ClusterException.require(
+          !reply.is(ErrorCode.NOPERM) && !reply.is(ErrorCode.NOAUTH),
+          master
+              + " replies "
+              + reply.text()
+              + "; log in as an administrator with --user and --password");
       long startMs = MonotonicClock.nowMs();
       for (long dueMs = PROGRESS_INTERVAL_MS; reply instanceof Reply.Text; PollSleep.ms(POLL_MS)) {
         if (MonotonicClock.nowMs() - startMs >= dueMs) {
@@ -90,49 +96,81 @@ public record VerifyClient(
   }
 
   /** Replaces a node's copy by a full resync, after a handover if it is the master. */
-  public void repair(String shard, String node) {
+  public void repair(Verification found, String node) {
+    String shard = found.shard();
     if (find(shard).master().node().equals(node)) {
       progress.accept(shard + ": handing over the master");
       new ShardHandover(inventory, Timeout.whileProgressing(), progress).run(shard);
     }
+    ShardEntry entry = find(shard);
     Address copy =
-        find(shard)
+        entry
             .copies()
             .filter(it -> it.node().equals(node))
             .map(SentinelReport::addressOf)
             .findAny()
             .orElseThrow(() -> new ClusterException(node + " has left " + shard));
     try {
-      awaitLink(shard, copy);
+      // The data that differs may be in memory only. The master must keep it through a restart,
+      // and the replica's kept files must have it.
+      if (found.agreeing().size() < 2 || found.differing().contains(entry.master().node())) {
+        rewriteAof(SentinelReport.addressOf(entry.master()));
+      }
+      awaitLink(copy);
+      boolean hasAof = rewriteAof(copy);
       Reply reply = call(copy, "VEDETTE", "VERIFY", "RESYNC");
       ClusterException.require(!reply.isError(), "cannot resync " + node + ": " + reply.text());
-      progress.accept(shard + ": resyncing " + node + ", which keeps its old files in 'replaced'");
-      awaitLink(shard, copy);
+      progress.accept(
+          shard + ": resyncing " + node + (hasAof ? ", which keeps its data in 'replaced'" : ""));
+      awaitLink(copy);
     } catch (IOException e) {
-      throw new ClusterException("cannot resync " + node + ": " + e.getMessage(), e);
+      throw new ClusterException("cannot repair " + node + ": " + e.getMessage(), e);
     }
   }
 
-  /** Waits for as long as the copy receives more of a snapshot than before. */
-  private void awaitLink(String shard, Address copy) throws IOException {
-    long receivedBytes = 0;
+  /** Returns false if the copy has no AOF. */
+  private boolean rewriteAof(Address copy) throws IOException {
+    if (!"1".equals(call(copy, "INFO", "persistence").infoFields().get("aof_enabled"))) {
+      return false;
+    }
+    // A rewrite that is already running serves too.
+    call(copy, "BGREWRITEAOF");
+    await(
+        copy,
+        "its AOF rewrite",
+        "current_save_keys_processed",
+        Map.of(
+            "aof_rewrite_scheduled", "0",
+            "aof_rewrite_in_progress", "0",
+            "aof_last_bgrewrite_status", "ok"));
+    return true;
+  }
+
+  private void awaitLink(Address copy) throws IOException {
+    await(copy, "its resync", "master_sync_read_bytes", Map.of("master_link_status", "up"));
+  }
+
+  /** Waits for fields of INFO, for as long as another one reaches new highs. */
+  private void await(Address copy, String work, String counter, Map<String, String> wanted)
+      throws IOException {
+    long done = 0;
     long progressMs = MonotonicClock.nowMs();
     for (long reportedMs = progressMs; ; PollSleep.ms(POLL_MS)) {
-      Map<String, String> info = call(copy, "INFO", "replication").infoFields();
-      if ("up".equals(info.get("master_link_status"))) {
+      Map<String, String> info = call(copy, "INFO", "persistence", "replication").infoFields();
+      if (info.entrySet().containsAll(wanted.entrySet())) {
         return;
       }
-      long bytes = Long.parseLong(info.getOrDefault("master_sync_read_bytes", "0"));
-      if (bytes > receivedBytes) {
-        receivedBytes = bytes;
+      long count = Long.parseLong(info.getOrDefault(counter, "0"));
+      if (count > done) {
+        done = count;
         progressMs = MonotonicClock.nowMs();
       }
       if (progressMs - reportedMs >= PROGRESS_INTERVAL_MS) {
         reportedMs = progressMs;
-        progress.accept(shard + ": received " + (receivedBytes >> 20) + " MB");
+        progress.accept(copy + ": waiting for " + work + " (" + counter + " " + done + ")");
       }
       if (Timeout.whileProgressing().hasExpiredSince(progressMs)) {
-        throw new IOException("it is not in sync with its master yet; read its log");
+        throw new IOException(copy + " makes no progress with " + work + "; read its log");
       }
     }
   }

@@ -175,14 +175,19 @@ final class Comparison {
     boolean isMasterAlone = differing.equals(nodes.subList(0, 1));
     // The keys may have changed before the second mark, or exceed its samples.
     String extent = keys == 0 ? "" : " in at least " + keys + (keys == 1 ? " key" : " keys");
-    return String.join(" and ", differing)
+    return describe(differing)
         + (differing.size() == 1 ? " differs from " : " differ from ")
-        + String.join(" and ", agreeing)
+        + describe(agreeing)
         + extent
         + (isMasterAlone
-            ? "; it is the master, but the replicas may be the wrong ones, because a fault in"
-                + " replication affects all of them"
+            ? "; the replicas may be the wrong ones, because a fault in replication affects them all"
             : "");
+  }
+
+  private String describe(List<String> group) {
+    return group.stream()
+        .map(node -> node.equals(nodes.getFirst()) ? node + " (master)" : node)
+        .collect(Collectors.joining(" and "));
   }
 
   private boolean areEqual(String one, String other) {

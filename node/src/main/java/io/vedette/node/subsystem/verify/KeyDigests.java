@@ -20,7 +20,7 @@ final class KeyDigests implements DigestOutput.Listener {
   static final int MAX_SAMPLES = 2000;
 
   private static final int HALF = BUCKETS / 2;
-  private static final int MAX_NAME_BYTES = 100;
+  private static final int MAX_NAME_BYTES = 200;
 
   private final long[] buckets = new long[BUCKETS];
   private final BitSet suspects;

@@ -7,8 +7,8 @@ import io.vedette.node.engine.ShardCopyContext;
 import io.vedette.node.subsystem.control.CopyMembership;
 import io.vedette.node.subsystem.replication.Replication;
 import io.vedette.node.subsystem.replication.ReplicationSubsystem;
-import io.vedette.node.subsystem.replication.master.ReplicaProgress;
 import io.vedette.protocol.health.Verification;
+import io.vedette.protocol.health.Verification.Outcome;
 import io.vedette.protocol.resp.CommandText;
 import io.vedette.protocol.topology.CopyLocation;
 import io.vedette.protocol.topology.FeatureLevel;
@@ -33,6 +33,8 @@ import org.slf4j.LoggerFactory;
  */
 final class ShardCheck {
   private static final Logger LOG = LoggerFactory.getLogger("Server");
+
+  private static final long MAX_ACK_AGE_MS = 5_000;
 
   private enum Step implements ProtocolState<Step> {
     IDLE,
@@ -162,12 +164,14 @@ final class ShardCheck {
   }
 
   private Stream<String> offlineReplicas() {
-    return shard().orElseThrow().replicas().stream()
+    return shard().stream()
+        .flatMap(it -> it.replicas().stream())
         .map(CopyLocation::node)
         .filter(node ->
             replication.replicas().attached().stream()
-                .noneMatch(
-                    it -> it.node().equals(node) && it.state() == ReplicaProgress.State.ONLINE));
+                .noneMatch(it ->
+                    it.node().equals(node)
+                        && it.isGood(MAX_ACK_AGE_MS, copy.clock().monotonicMs())));
   }
 
   private boolean isDue() {
@@ -190,6 +194,7 @@ final class ShardCheck {
       request();
     }
     if (open != null) {
+      offlineReplicas().forEach(node -> open.fail(node, "it is down, cut off or in a resync"));
       open.expire(nowMs);
     }
     boolean isComplete = open != null && open.pendingNodes().isEmpty();
@@ -236,7 +241,6 @@ final class ShardCheck {
         Stream.concat(Stream.of(shard.master()), shard.replicas().stream().map(CopyLocation::node))
             .toList();
     open = new Comparison(mark, replication.offset(), nodes, nowMs);
-    offlineReplicas().forEach(node -> open.fail(node, "it is not connected, or in a full resync"));
     String buckets = HexFormat.of().formatHex(suspects.toByteArray());
     String entry = "mark " + mark + " " + topology.version() + " " + buckets;
     append(entry);
@@ -252,8 +256,11 @@ final class ShardCheck {
     long nowMs = copy.clock().wallMs();
     if (result.outcome().isFault()) {
       LOG.error("Verification of {}: {}", member.shard(), result.summary());
-      host.onIncident(
-          new Incident(nowMs, member.shard(), Incident.FAILED_VERIFICATION, result.summary()));
+      // A repair checks several times, and would fill the history with one difference.
+      if (result.outcome() != Outcome.DIFFERENT || last.get().outcome() != Outcome.DIFFERENT) {
+        host.onIncident(
+            new Incident(nowMs, member.shard(), Incident.FAILED_VERIFICATION, result.summary()));
+      }
     } else {
       LOG.info("Verification of {}: {}", member.shard(), result.summary());
     }

@@ -9,8 +9,12 @@ import io.vedette.cluster.process.ExternalProgram.Output;
 import io.vedette.cluster.process.Launcher;
 import io.vedette.tests.process.TestDeployment;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code vedette verify} as an operator does. */
@@ -28,7 +32,7 @@ class VerifyIT {
         client.require("SET", "user:17", "replicated");
         client.require(
             "EVAL",
-            "redis.set_repl(redis.REPL_NONE) redis.call('set', KEYS[1], 'local')",
+            "redis.set_repl(redis.REPL_NONE) redis.call('set', KEYS[1], 'memory-only')",
             "1",
             "user:17");
         client.require("ACL", "SETUSER", "operator", "on", ">secret", "+@all", "-slowlog");
@@ -37,7 +41,8 @@ class VerifyIT {
 
       Output refused = vedette("verify", "--repair", master);
       assertThat(refused.text())
-          .contains(master + " differs from", "user:17", "may be the wrong ones", "add --force");
+          .contains(
+              master + " (master) differs from", "user:17", "may be the wrong ones", "add --force");
       assertThat(refused.status()).isOne();
       assertThat(vedette("verify", "--json", "--user", "operator", "--password", "secret").text())
           .contains("\"outcome\":\"different\"")
@@ -48,9 +53,22 @@ class VerifyIT {
       Output repaired = vedette("verify", "--repair", master, "--force");
       assertThat(repaired.text()).contains("3 copies agree; 3 AOFs load");
       assertThat(repaired.status()).isZero();
+      assertThat(keptData(master)).contains("memory-only");
       assertThat(awaitOutput("status", "3 copies agree")).doesNotContain("[copies-differ]");
       assertThat(vedette("verify", "--shard", "missing").status()).isEqualTo(2);
     }
+  }
+
+  private String keptData(String node) throws IOException {
+    StringBuilder kept = new StringBuilder();
+    try (Stream<Path> files = Files.walk(cluster.cluster().dir())) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (file.toString().contains(node + "/shard-0/replaced/")) {
+          kept.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+        }
+      }
+    }
+    return kept.toString();
   }
 
   private String awaitOutput(String command, String part) {
