@@ -33,14 +33,11 @@ record LastVerification(long atMs, Outcome outcome, String summary) {
   /**
    * Returns whether a master should start a check now. One is due in each interval of Unix time.
    * The shards take turns by the clock, and start only in the first half of a turn.
-   *
-   * @param attemptMs when this master last started a check or, if there has been none, itself
    */
-  boolean isDue(long nowMs, long intervalMs, long attemptMs, int shardIndex, int shards) {
+  boolean isDue(long nowMs, long intervalMs, int shardIndex, int shards) {
     long turnMs = Math.clamp(intervalMs / shards, 2, MAX_TURN_MS);
     return intervalMs > 0
         && nowMs / intervalMs != atMs / intervalMs
-        && nowMs / (turnMs / 2) % (2L * shards) == 2L * shardIndex
-        && Math.abs(nowMs - attemptMs) >= turnMs / 2;
+        && nowMs / (turnMs / 2) % (2L * shards) == 2L * shardIndex;
   }
 }

@@ -36,6 +36,9 @@ final class ShardCheck {
 
   private static final long MAX_ACK_AGE_MS = 5_000;
 
+  /** A check that can never be completed must not keep the copies busy all day. */
+  private static final int MAX_ATTEMPTS_PER_INTERVAL = 24;
+
   private enum Step implements ProtocolState<Step> {
     IDLE,
     REQUESTED,
@@ -60,7 +63,8 @@ final class ShardCheck {
 
   private Topology topology = Topology.none();
   private Step step = Step.IDLE;
-  private long attemptMs;
+  private long postponedAtMs;
+  private long maxDelayMs;
   private long namingDeadlineMs;
   private Comparison first;
 
@@ -89,6 +93,7 @@ final class ShardCheck {
     this.snapshots = stream.snapshots();
     this.last = last;
     this.entries = entries;
+    this.postponedAtMs = copy.clock().monotonicMs();
     this.result = Verification.impossible(member.shard(), "the node has restarted");
   }
 
@@ -96,9 +101,10 @@ final class ShardCheck {
     topology = next;
   }
 
-  /** Keeps the schedule from starting a check at once, as after a recent attempt. */
-  void postpone() {
-    attemptMs = copy.clock().wallMs();
+  /** Keeps the schedule from starting a check for a while. */
+  void postpone(long maxDelayMs) {
+    postponedAtMs = copy.clock().monotonicMs();
+    this.maxDelayMs = maxDelayMs;
   }
 
   /** Gives up on the copies that have not finished. */
@@ -116,7 +122,7 @@ final class ShardCheck {
   void request() {
     if (step == Step.IDLE) {
       transitionTo(Step.REQUESTED);
-      postpone();
+      postpone(Long.MAX_VALUE);
     }
   }
 
@@ -174,14 +180,15 @@ final class ShardCheck {
                         && it.isGood(MAX_ACK_AGE_MS, copy.clock().monotonicMs())));
   }
 
-  private boolean isDue() {
+  private boolean isDue(long nowMs) {
+    long intervalMs = 1000L * copy.settings().get(VerifySubsystem.INTERVAL);
     return !replication.isReplica()
+        && nowMs - postponedAtMs >= Math.min(maxDelayMs, intervalMs / MAX_ATTEMPTS_PER_INTERVAL)
         && shard().isPresent()
         && last.get()
             .isDue(
                 copy.clock().wallMs(),
-                1000L * copy.settings().get(VerifySubsystem.INTERVAL),
-                attemptMs,
+                intervalMs,
                 topology.shards().indexOf(shard().get()),
                 topology.shards().size())
         && obstacle() == null
@@ -190,7 +197,7 @@ final class ShardCheck {
 
   void tick(long nowMs) {
     sendEnd();
-    if (step == Step.IDLE && isDue()) {
+    if (step == Step.IDLE && isDue(nowMs)) {
       request();
     }
     if (open != null) {

@@ -66,6 +66,7 @@ public final class VerifySubsystem implements Subsystem, ReplicationListener {
   /** Has the nodes that must rewrite their AOF, and the {@link LastVerification}. */
   private static final Pattern END = Pattern.compile("end (\\S*) (.*)");
 
+  private static final long FIRST_DELAY_MS = 300_000;
   private static final long REPORT_INTERVAL_MS = 1_000;
 
   /** A report can be lost, so a replica sends its last one this often. */
@@ -130,7 +131,7 @@ public final class VerifySubsystem implements Subsystem, ReplicationListener {
     }
     if (last == LastVerification.NONE) {
       // A new or upgraded cluster has enough to do in its first minutes.
-      leader.postpone();
+      leader.postpone(FIRST_DELAY_MS);
     }
   }
 

@@ -25,6 +25,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -327,6 +328,22 @@ class VerifySimTest {
     List<Long> whenOff = lastTimes();
     scheduler.runFor(45_000);
     assertThat(lastTimes()).isEqualTo(whenOff);
+  }
+
+  @Test
+  void aCheckThatCannotBeCompletedIsRetriedRarely() {
+    start(1, " verify-interval 0");
+    List<Long> marks = new ArrayList<>();
+    network.dropMessages(
+        (_, message) -> message instanceof VerifyReport report && marks.add(report.mark()));
+    cluster.nodes().forEach(node -> node.configure("verify-interval", "4800"));
+    // The shard's turn starts at a multiple of ten minutes.
+    cluster.nodes().forEach(node -> node.advanceWallClock(600_000 - node.wallMs() % 600_000));
+    verification.start(SHARD);
+
+    scheduler.runFor(260_000);
+
+    assertThat(marks.stream().distinct()).hasSize(2);
   }
 
   private List<Long> lastTimes() {
