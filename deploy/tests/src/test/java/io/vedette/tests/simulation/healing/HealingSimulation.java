@@ -89,9 +89,11 @@ final class HealingSimulation {
     try {
       simulation.start();
       script.accept(simulation);
+      simulation.repair();
+      // An exclusion that the last fault has started may still complete during the check.
+      assertThat(new SimVerification(simulation.cluster, simulation.clients).findFault()).isEmpty();
       simulation.repairAndRequireHealthy();
       simulation.bystanders.finish();
-      assertThat(new SimVerification(simulation.cluster, simulation.clients).findFault()).isEmpty();
     } finally {
       report.addAll(simulation.log.lines());
     }
@@ -189,11 +191,15 @@ final class HealingSimulation {
 
   /** Ends all failures and all slowness, and requires every copy to be in sync. */
   void repairAndRequireHealthy() {
+    repair();
+    failures.reset();
+  }
+
+  private void repair() {
     failures.repairAll();
     network.heal();
     requireHealthy();
     requireWrites(AvailabilityPromise.MAX_OUTAGE_MS);
-    failures.reset();
   }
 
   void requireHealthy() {
