@@ -108,7 +108,6 @@ public final class MessageCodec {
     return switch (message) {
       case Propose m -> m.topology().featureLevel();
       case TopologyUpdate m -> m.topology().featureLevel();
-      case VerifyReport _ -> FeatureLevel.RELEASE_0_11;
       default -> FeatureLevel.FIRST;
     };
   }
