@@ -169,6 +169,18 @@ class OverdueMessagesSimTest {
     });
   }
 
+  @Test
+  void aSenderThatStaysFencedForSecondsKeepsTheOrder() {
+    runSeeds(run -> {
+      run.stallAndWrite();
+      run.cluster.sentinels().getFirst().requestFailover("shard-0");
+      BooleanSupplier isFenced =
+          () -> run.master(0).loadedCopies().stream().anyMatch(it -> it.role().isHandingOver());
+      assertThat(run.scheduler.stepUntil(isFenced, STALL_MS)).isTrue();
+      run.publish(SCRIPT + "1 {b}jobs #");
+    });
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {2, 4})
   void aReshardKeepsTheOrder(int shards) {

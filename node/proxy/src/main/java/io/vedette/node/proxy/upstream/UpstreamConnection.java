@@ -518,6 +518,12 @@ public final class UpstreamConnection extends ShardConnection<UpstreamContext, S
     pipeline.onDisconnected(cause != Disconnect.UNUSED);
   }
 
+  /** Closing the socket would release its overdue messages out of order. They have a timeout. */
+  @Override
+  protected boolean keepsRefusedSocket() {
+    return !pipeline.forwarding().isEmpty();
+  }
+
   /** Applies timeouts and retries the connection. Called while {@link #needsTick} is true. */
   void tick() {
     checkHandshakeTimeout();

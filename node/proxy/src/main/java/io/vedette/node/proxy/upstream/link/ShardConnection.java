@@ -106,6 +106,11 @@ public abstract class ShardConnection<C extends LinkContext, S extends KnownMast
     return CONNECT_TIMEOUT_MS;
   }
 
+  /** Whether the socket stays open however long the master refuses its handshake. */
+  protected boolean keepsRefusedSocket() {
+    return false;
+  }
+
   /** Sends the bytes that were written to the socket, which postpones the next keepalive. */
   public final void flushSocket() {
     lastSentMs = core.nowMs();
@@ -191,7 +196,7 @@ public abstract class ShardConnection<C extends LinkContext, S extends KnownMast
     if (which != socket || !state.isHandshaking()) {
       return;
     }
-    if (backoff.stillRefused(core.nowMs()) < handshakeTimeoutMs()) {
+    if (backoff.stillRefused(core.nowMs()) < handshakeTimeoutMs() || keepsRefusedSocket()) {
       requireNewHandshake();
     } else {
       failHandshake();
