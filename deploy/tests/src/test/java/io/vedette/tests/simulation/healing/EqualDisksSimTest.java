@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vedette.client.Reply;
 import io.vedette.tests.simulation.QuietServerLogs;
 import io.vedette.tests.simulation.SimSeeds;
+import io.vedette.tests.simulation.world.Scheduler;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -80,21 +82,29 @@ class EqualDisksSimTest {
 
   @Test
   void readsOfKeysContinueAfterAReconnectThatTheReplicasCannotRecord() {
-    run(
-        FEW_SEEDS,
-        cluster -> {
-          cluster.fillDisks();
-          cluster.runFor(1_000);
-          cluster.reconnectProxiesWithoutReplicaReserves();
-          cluster.runFor(2_000);
-          for (int i = 0; i < 10; i++) {
-            List<Reply> replies = cluster.readAllKeys();
-            // DBSIZE, the last command, depends on the whole log.
-            assertThat(replies.subList(0, replies.size() - 1))
-                .noneMatch(Reply.Failure.class::isInstance);
-            cluster.runFor(200);
-          }
-        });
+    run(FEW_SEEDS, EqualDisksSimTest::readAfterAReconnect);
+  }
+
+  /** With this seed, two attempts take longer than a master has tracked changes. */
+  @Test
+  void slowReadsThatStartTheTrackingOfChangesDoNotBecomeATransaction() {
+    EqualDisksSimulation cluster =
+        new EqualDisksSimulation(new Scheduler(708_949_383_830L), new ArrayList<>());
+    cluster.start();
+    readAfterAReconnect(cluster);
+  }
+
+  private static void readAfterAReconnect(EqualDisksSimulation cluster) {
+    cluster.fillDisks();
+    cluster.runFor(1_000);
+    cluster.reconnectProxiesWithoutReplicaReserves();
+    cluster.runFor(2_000);
+    for (int i = 0; i < 10; i++) {
+      List<Reply> replies = cluster.readAllKeys();
+      // DBSIZE, the last command, depends on the whole log.
+      assertThat(replies.subList(0, replies.size() - 1)).noneMatch(Reply.Failure.class::isInstance);
+      cluster.runFor(200);
+    }
   }
 
   @Test

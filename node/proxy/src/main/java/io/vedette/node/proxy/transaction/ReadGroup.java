@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * Consecutive reads of a client that go to several shards at once, without locks. Behind its reads,
@@ -67,6 +68,9 @@ final class ReadGroup implements CrossShardState.Group {
   private final List<Read> reads = new ArrayList<>();
   private int requestBytes;
   private int attempts;
+
+  /** When a master last answered that it has only begun to track changes. */
+  private OptionalLong trackedSinceNs = OptionalLong.empty();
 
   /**
    * @param onTransaction runs if the reads fall back to a transaction
@@ -309,8 +313,11 @@ final class ReadGroup implements CrossShardState.Group {
       if (!haveSlotsMoved) {
         failReadsWithoutAge();
       }
-      // A master that has only begun to track changes would fail the next attempt too.
-      attempts -= minAgeMicros < 0 ? 1 : 0;
+      if (minAgeMicros < 0) {
+        trackedSinceNs = OptionalLong.of(core.nowNs());
+      }
+      // Without a real conflict, reads must not become a transaction, which may wait for a disk.
+      attempts -= minAgeMicros < 0 || isUnchangedSinceTracked() ? 1 : 0;
       if (isValid()) {
         reads.forEach(read -> read.place.answer(read.reply));
       } else if (!reads.isEmpty() && attempts < MAX_ATTEMPTS) {
@@ -318,6 +325,13 @@ final class ReadGroup implements CrossShardState.Group {
       } else if (!reads.isEmpty()) {
         runAsTransaction();
       }
+    }
+
+    /** A master counts the start of its tracking as a change of every key. */
+    private boolean isUnchangedSinceTracked() {
+      return routing == core.routing()
+          && trackedSinceNs.isPresent()
+          && minAgeMicros >= (startNs - trackedSinceNs.getAsLong()) / 1_000;
     }
 
     /** Passes on the error of an unavailable shard, so that no attempt waits for it again. */
