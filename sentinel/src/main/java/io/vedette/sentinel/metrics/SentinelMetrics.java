@@ -126,7 +126,7 @@ public final class SentinelMetrics {
   private void collect(ZoneView zone) {
     out.gauge(
         "vedette_zone_shards_at_risk",
-        "Shards that would keep fewer than half of their copies if the zone were lost",
+        "Shards that would keep fewer than half of their voters if the zone were lost",
         zone.shardsAtRisk().size(),
         "availability_zone",
         zone.name());

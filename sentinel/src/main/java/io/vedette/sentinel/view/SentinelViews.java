@@ -18,8 +18,8 @@ import java.util.SequencedMap;
  * An immutable snapshot of a sentinel's state. The Sentinel API, the diagnosis, the metrics and the
  * dashboard all derive from it.
  *
- * <p>A master is named after its shard. The database name refers to the proxy, shown as a master
- * without replicas. State maps use Redis's field names and order.
+ * <p>A master is named after its shard. The database name refers to a proxy, which is shown as a
+ * master. State maps use Redis's field names and order.
  *
  * @param topology the newest one known to be committed
  * @param byName the masters that the snapshot was taken for; other names appear as unknown

@@ -49,9 +49,10 @@ public final class VerifySubsystem implements Subsystem, ReplicationListener {
       """
       verify_last_time vedette_verify_last_timestamp_seconds 1 \
       When the shard's copies were last compared; 0 if never
-      verify_copies_differ vedette_verify_copies_differ 1 Whether the copies differed then
+      verify_copies_differ vedette_verify_copies_differ 1 \
+      Whether the last verification found copies that differ
       verify_aof_damaged vedette_verify_aof_damaged 1 \
-      Whether they agreed then, but an append-only file was damaged
+      Whether the last verification found equal copies, but a damaged append-only file
       """;
 
   public static final SubsystemDescriptor DESCRIPTOR = new SubsystemDescriptor(List.of(), METRICS);
