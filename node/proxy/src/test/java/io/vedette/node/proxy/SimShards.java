@@ -191,8 +191,7 @@ final class SimShards {
     int index = link.upstream.shard().index();
     Connection connection = connections.computeIfAbsent(link, _ -> new Connection());
     if (index >= masters.size()) {
-      link.closed = true;
-      link.lose();
+      serveRemovedShard(link, connection);
       return;
     }
     Master master = masters.get(index);
@@ -207,10 +206,7 @@ final class SimShards {
       }
       return;
     }
-    String text = link.received();
-    if (!text.isEmpty()) {
-      connection.inbox.addAll(List.of(text.split(", ")));
-    }
+    receive(link, connection);
     List<String> replies = new ArrayList<>();
     int maximum = 1 + random.nextInt(8);
     for (int i = 0; i < maximum && !connection.inbox.isEmpty(); i++) {
@@ -221,6 +217,28 @@ final class SimShards {
     serveWaiting(master, connection, replies);
     if (!replies.isEmpty()) {
       link.reply(replies.toArray(String[]::new));
+    }
+  }
+
+  private static void receive(ProxyHarness.FakeLink link, Connection connection) {
+    String text = link.received();
+    if (!text.isEmpty()) {
+      connection.inbox.addAll(List.of(text.split(", ")));
+    }
+  }
+
+  /** A master that stopped with unanswered writes would have failed, which these tests omit. */
+  private static void serveRemovedShard(ProxyHarness.FakeLink link, Connection connection) {
+    if (link.ready) {
+      receive(link, connection);
+    }
+    String[] refusals = connection.inbox.stream().map(_ -> STALE).toArray(String[]::new);
+    connection.inbox.clear();
+    if (refusals.length > 0) {
+      link.reply(refusals);
+    } else {
+      link.closed = true;
+      link.lose();
     }
   }
 

@@ -63,6 +63,8 @@ class VerifySimTest {
   private void startAll() {
     cluster.startAll();
     assertThat(cluster.awaitHealthy(TIMEOUT_MS)).isTrue();
+    // The last changes to a new cluster's topology would abort a check.
+    scheduler.runFor(1_000);
   }
 
   private void startWithData() {
