@@ -70,7 +70,7 @@ public final class TrafficObserver {
     for (int i = 0; i < core.shards().size(); i++) {
       ShardState shard = core.shard(i);
       // This also covers blocking commands, and the requests that the proxy makes for them.
-      shard.traffic.onWaited(shard.parkedMs(), core.nowMs());
+      shard.traffic.onWaited(shard.longestWaitMs(), core.nowMs());
       monitor.drain(shard.name(), shard.traffic, core.nowMs(), wallMs);
     }
   }

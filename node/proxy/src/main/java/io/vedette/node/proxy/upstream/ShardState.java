@@ -342,13 +342,11 @@ public final class ShardState extends KnownMaster {
     return false;
   }
 
-  /** Returns how long the oldest command has been waiting for a master; 0 if there is none. */
-  public long parkedMs() {
+  /** Returns the longest wait for a master, or for a transaction's result; 0 if there is none. */
+  public long longestWaitMs() {
     long longest = 0;
     for (UpstreamConnection upstream : shared) {
-      if (upstream.isParking()) {
-        longest = Math.max(longest, upstream.pipeline().firstWaitMs(core.nowMs()));
-      }
+      longest = Math.max(longest, upstream.pipeline().longestWaitMs());
     }
     return longest;
   }

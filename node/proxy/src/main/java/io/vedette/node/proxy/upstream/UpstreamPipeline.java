@@ -109,16 +109,14 @@ final class UpstreamPipeline {
     return queue.size() == 0;
   }
 
-  /**
-   * Returns how long the first command that serves a client has been waiting; 0 if there is none.
-   */
-  long firstWaitMs(long nowMs) {
-    for (int i = 0; i < queue.size(); i++) {
+  /** See {@link ShardState#longestWaitMs}. */
+  long longestWaitMs() {
+    for (int i = 0; upstream.isParking() && i < queue.size(); i++) {
       if (!queue.get(i).isOwn()) {
-        return nowMs - queue.get(i).sinceMs();
+        return Math.max(core.nowMs() - queue.get(i).sinceMs(), waits.longestTransactionMs());
       }
     }
-    return 0;
+    return waits.longestTransactionMs();
   }
 
   List<PendingCommand> commands() {

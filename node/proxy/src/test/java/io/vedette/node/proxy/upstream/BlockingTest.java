@@ -3,7 +3,11 @@ package io.vedette.node.proxy.upstream;
 import static io.vedette.node.proxy.local.ProxyHarness.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vedette.control.message.Outage;
 import io.vedette.node.proxy.local.ProxyHarness;
+import io.vedette.node.proxy.service.ServiceMonitor;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -233,6 +237,27 @@ class BlockingTest {
     proxy.accept();
     assertThat(proxy.link(1).received()).startsWith("VEDETTE TRANSACT").contains("BLMOVE");
     assertThat(client.replies()).isEmpty();
+  }
+
+  @Test
+  void aBlockedMoveIsAnOutageOnlyWhileItsTransactionHangs() {
+    client.send("BLMOVE foo bar LEFT LEFT 0");
+    proxy.accept();
+    proxy.link(1).reply("+WAITING");
+    assertThat(outageAfter(2_500)).isEmpty();
+
+    proxy.link(1).reply(">3|$4|wait|:2|:1");
+    proxy.accept();
+    proxy.link(1).reply("+WAITING");
+
+    assertThat(outageAfter(2_500).map(Outage::shards)).contains(List.of("shard-1"));
+  }
+
+  private Optional<Outage> outageAfter(int delayMs) {
+    proxy.advance(delayMs);
+    ServiceMonitor monitor = new ServiceMonitor();
+    proxy.core.traffic().flushIfDue(monitor);
+    return monitor.report("proxy", 1, false, proxy.core.nowMs()).ongoing();
   }
 
   @Test

@@ -96,6 +96,15 @@ public final class UpstreamWaits {
     return begun.size();
   }
 
+  /** Returns how long the oldest transaction has been waiting for its result; 0 if none is. */
+  public long longestTransactionMs() {
+    return begun.values().stream()
+        .filter(wait -> wait.kind() == Kind.TRANSACTION)
+        .mapToLong(wait -> core.nowMs() - wait.sinceMs())
+        .max()
+        .orElse(0);
+  }
+
   /** Registers a wait that has blocked; returns false if the reply is already its result. */
   public boolean tryRegisterWait(PendingCommand wait, long number, byte[] reply, int from, int to) {
     if (reply[from] != '+') {
