@@ -208,8 +208,19 @@ final class RecoveryFaultInjector {
       // Keep the last node, so that later faults have a target.
       return List.of();
     }
+    if (hasLastCopy(node)) {
+      // The recover command tells the operator to start such a node with an empty directory.
+      return wipe(node);
+    }
     destroy("lose for good", List.of(node), cluster::removeNode);
     return List.of(() -> operator.leave(node));
+  }
+
+  private boolean hasLastCopy(SimNode node) {
+    return cluster.newestTopologyEver().shardsOn(node.host()).stream()
+        .anyMatch(shard ->
+            cluster.nodes().stream()
+                .noneMatch(other -> other != node && shard.copy(other.host()).isPresent()));
   }
 
   /** Every step that destroys memory or files must run here, so that the checker sees it. */
