@@ -1,6 +1,7 @@
 package io.vedette.node.machine;
 
 import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryBudgets;
 
 /**
  * Decides how large the heap should be, when to collect it, and whether writes may continue. The
@@ -10,9 +11,6 @@ import io.vedette.runtime.memory.HeapCapacity;
 public final class HeapGovernor {
   /** The longest wait of writes for the budget. Then each shard copy may write one more step. */
   public static final long MAX_BUDGET_WAIT_MS = 100;
-
-  /** The longest wait of writes near the limit. Then they fail. */
-  public static final long MAX_LIMIT_WAIT_MS = 3_000;
 
   /** The size of such a step, and the least growth that is worth a measurement. */
   static final long STEP_BYTES = 1 << 20;
@@ -162,7 +160,7 @@ public final class HeapGovernor {
     long nearLimitSinceMs = sinceMs(isNearLimit, last.nearLimitSinceMs, nowMs);
 
     Writes writes = isNearLimit || isOverBudget ? Writes.WAIT : Writes.PROCEED;
-    if (isNearLimit && nowMs - nearLimitSinceMs >= MAX_LIMIT_WAIT_MS) {
+    if (isNearLimit && nowMs - nearLimitSinceMs >= MemoryBudgets.MAX_LIMIT_WAIT_MS) {
       writes = Writes.FAIL;
     }
     // Live memory near the limit must not slow down the commands that would free it.

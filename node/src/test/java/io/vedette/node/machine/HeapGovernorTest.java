@@ -6,6 +6,7 @@ import io.vedette.node.machine.HeapGovernor.Urgency;
 import io.vedette.node.machine.HeapGovernor.Verdict;
 import io.vedette.node.machine.HeapGovernor.Writes;
 import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryBudgets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -163,7 +164,7 @@ class HeapGovernorTest {
     assertThat(decide(360, 30, 20).writes()).isEqualTo(Writes.PROCEED);
     assertThat(verdict.freeBytes()).isEqualTo(16 * MIB);
     assertThat(decide(360, 30, 21).writes()).isEqualTo(Writes.WAIT);
-    nowMs = HeapGovernor.MAX_LIMIT_WAIT_MS - 1;
+    nowMs = MemoryBudgets.MAX_LIMIT_WAIT_MS - 1;
     assertThat(decide(360, 30, 21).writes()).isEqualTo(Writes.WAIT);
     nowMs++;
     assertThat(decide(360, 30, 21).writes()).isEqualTo(Writes.FAIL);

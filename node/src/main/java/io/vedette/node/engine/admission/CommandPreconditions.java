@@ -165,10 +165,10 @@ public final class CommandPreconditions {
     Transaction executed =
         transaction != null && spec.name().equals(Transaction.EXEC) ? transaction : null;
     if (copy.lacksMemory()
-        && (spec.has(CommandFlag.DENYOOM)
-            || transaction != null && needsMemory(spec, batch, command)
-            || executed != null && needsMemory(executed)
-            || addsClientState(spec) && copy.lacksMemoryForClientState())) {
+            && (spec.has(CommandFlag.DENYOOM)
+                || transaction != null && needsMemory(spec, batch, command)
+                || executed != null && needsMemory(executed))
+        || copy.lacksMemoryForClientState() && addsClientState(spec)) {
       return Refusals.OUT_OF_MEMORY;
     }
     boolean writes = spec.isWrite() || executed != null && executed.writes();

@@ -82,7 +82,7 @@ public interface CopyState {
 
   /**
    * Whether subscriptions, watched keys, blocked clients or scripts have filled the memory, so that
-   * no more may be added. Implies {@link #lacksMemory}.
+   * no more may be added.
    */
   default boolean lacksMemoryForClientState() {
     return false;

@@ -9,6 +9,7 @@ import io.vedette.node.engine.propagation.PartialWriteError;
 import io.vedette.node.engine.propagation.WriteStream;
 import io.vedette.node.engine.runtime.BackgroundScheduler;
 import io.vedette.node.engine.runtime.ShardClock;
+import io.vedette.node.machine.HeapGovernor;
 import io.vedette.node.stats.StatsSink;
 import io.vedette.protocol.resp.ReplyBuffer;
 import io.vedette.runtime.memory.MemoryBudgets;
@@ -225,7 +226,9 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   /** Returns whether the process is full, and the state of its clients is a large part of that. */
   public boolean isFullOfClientState() {
-    return share.isExhausted() && share.hasLargeClientState();
+    return (isFull() || share.process().verdict().isNearLimit())
+        && share.isExhausted()
+        && share.hasLargeClientState();
   }
 
   /** Counts the memory again if the last message has written much, and keeps to the limit. */
@@ -283,17 +286,18 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     }
     boolean evictsToFit =
         evicts() && !hasNothingToEvict && lagBytes <= MemoryShare.REPLICA_LAG_BYTES;
+    boolean isOverCapacity = evictsToFit ? share.isOverCapacityByCount() : share.isOverCapacity();
+    // Garbage often brings a process near its limit, so a master first waits. A replica does not.
+    HeapGovernor.Verdict verdict = share.process().verdict();
+    boolean isAtLimit =
+        stream.isReplica() ? verdict.isNearLimit() : verdict.writes() == HeapGovernor.Writes.FAIL;
     // The write that triggers backpressure still runs, so that a short lag causes no error.
     refusesWrites =
-        (evictsToFit ? share.isExhaustedByCount() : share.isExhausted())
-            && (!backpressure.isHolding() || share.hasLargeClientState());
+        (isOverCapacity || isAtLimit) && (!backpressure.isHolding() || share.hasLargeClientState());
     if (backpressure.hasTimedOut()) {
       logRefusal("writes that wait for a replica or the disk fill the heap");
     } else if (refusesWrites && !stream.isReplica()) {
-      logRefusal(
-          share.process().verdict().isNearLimit()
-              ? "the process is near its memory limit"
-              : "the heap is full");
+      logRefusal(isAtLimit ? "the process is near its memory limit" : "the heap is full");
     }
   }
 

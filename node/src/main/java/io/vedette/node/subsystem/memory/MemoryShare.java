@@ -162,15 +162,19 @@ public final class MemoryShare {
 
   /** Returns whether the process has no memory for further writes, regardless of the shares. */
   boolean isExhausted() {
-    return liveBytes() > maxLiveBytes() || process.verdict().isNearLimit();
+    return isOverCapacity() || process.verdict().isNearLimit();
+  }
+
+  boolean isOverCapacity() {
+    return liveBytes() > maxLiveBytes();
   }
 
   /**
-   * Like {@link #isExhausted}, but does not reduce the capacity by internal overhead and uncounted
-   * memory.
+   * Like {@link #isOverCapacity}, but does not reduce the capacity by internal overhead and
+   * uncounted memory.
    */
-  boolean isExhaustedByCount() {
-    return liveBytes() > budget.liveBytes() || process.verdict().isNearLimit();
+  boolean isOverCapacityByCount() {
+    return liveBytes() > budget.liveBytes();
   }
 
   /**

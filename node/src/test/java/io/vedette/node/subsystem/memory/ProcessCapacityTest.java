@@ -7,8 +7,10 @@ import io.vedette.node.log.LogReader;
 import io.vedette.node.machine.FakeHeap;
 import io.vedette.node.machine.HeapGovernor;
 import io.vedette.node.machine.ProcessMemory;
+import io.vedette.protocol.topology.Endpoint;
 import io.vedette.runtime.config.InvalidValueException;
 import io.vedette.runtime.memory.HeapCapacity;
+import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryGrant;
 import io.vedette.runtime.memory.MemoryKind;
 import io.vedette.runtime.memory.Reservation;
@@ -23,6 +25,9 @@ class ProcessCapacityTest {
   private static final long MIB = 1 << 20;
   private static final long PROGRAM_BYTES = 24 * MIB;
   private static final String VALUE = "v".repeat(10_000);
+
+  /** ZGC takes about this long to return a busy heap's free pages on a slow machine. */
+  private static final long SLOW_SHRINK_MS = 4_000;
 
   private final FakeHeap heap = new FakeHeap();
   private long nowMs;
@@ -84,8 +89,45 @@ class ProcessCapacityTest {
     rig.tick();
     assertThat(rig.memory.holdsWrites()).isTrue();
     assertThat(rig.memory.isFull()).isFalse();
-    passMs(HeapGovernor.MAX_LIMIT_WAIT_MS);
+    passMs(MemoryBudgets.MAX_LIMIT_WAIT_MS);
     assertThat(client.send("SET k v")).startsWith("-OOM");
+  }
+
+  @Test
+  void largeClientStateNearTheMemoryLimitRefusesMoreOfItButNoWrite() {
+    share.add(MemoryKind.CLIENT_STATE, 5 * MIB);
+    heap.willMeasure(250, 0, 0);
+    rig.tick();
+    assertThat(rig.memory.holdsWrites()).isTrue();
+    assertThat(rig.memory.isFull()).isFalse();
+    assertThat(client.send("SUBSCRIBE c")).startsWith("-OOM");
+  }
+
+  @Test
+  void aReplicaNearTheMemoryLimitRefusesWritesInsteadOfDelayingItsMaster() {
+    rig.replication.follow(new Endpoint("127.0.0.1", 1), 0, rig.nowMs);
+    heap.willMeasure(250, 0, 0);
+    rig.tick();
+    assertThat(rig.memory.holdsWrites()).isFalse();
+    assertThat(rig.memory.isFull()).isTrue();
+  }
+
+  @Test
+  void writesAndLargeCommandsOutwaitAHeapThatShrinksSlowly() {
+    share.ledger().setLimit(process::checkGrowth);
+    Reservation input = share.ledger().newReservation(MemoryKind.INPUT, null);
+    heap.willMeasure(250, 0, 0);
+    rig.tick();
+    for (long ms = 0; ms < SLOW_SHRINK_MS; ms += Reservation.TICK_MS) {
+      passMs(Reservation.TICK_MS);
+      assertThat(rig.memory.isFull()).isFalse();
+      assertThat(input.reserveCommand(MIB, 0, MIB, 0, 0)).isEqualTo(MemoryGrant.WAIT);
+      input.tick(false);
+    }
+    heap.willMeasure(60, 0, 0);
+    passMs(5);
+    assertThat(input.reserveCommand(MIB, 0, MIB, 0, 0)).isEqualTo(MemoryGrant.GRANTED);
+    assertThat(client.send("SET k v")).isEqualTo("+OK");
   }
 
   @Test
@@ -129,7 +171,7 @@ class ProcessCapacityTest {
     share.ledger().setLimit(process::checkGrowth);
     Reservation input = share.ledger().newReservation(MemoryKind.INPUT, null);
     heap.willMeasure(250, 0, 0);
-    for (long ms = 0; ms < HeapGovernor.MAX_LIMIT_WAIT_MS; ms += Reservation.TICK_MS) {
+    for (long ms = 0; ms < MemoryBudgets.MAX_LIMIT_WAIT_MS; ms += Reservation.TICK_MS) {
       assertThat(input.reserveCommand(MIB, 0, MIB, 0, 0)).isEqualTo(MemoryGrant.WAIT);
       input.tick(false);
     }

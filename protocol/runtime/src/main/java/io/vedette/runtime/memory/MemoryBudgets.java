@@ -28,6 +28,12 @@ public record MemoryBudgets(HeapCapacity heap, long outsideBytes, boolean isProx
   /** A command is on the heap as a request, as the stored value, and in the replication log. */
   public static final int COPIES_PER_COMMAND = 3;
 
+  /**
+   * The longest wait of a write near the memory limit. After a full collection, ZGC takes two or
+   * three seconds to return the free heap.
+   */
+  public static final long MAX_LIMIT_WAIT_MS = 6_000;
+
   private static final long MAX_REPLY_BYTES = 2L << 30;
   private static final long MAX_PIPELINE_BYTES = 1L << 30;
   private static final long PROGRAM_BYTES = 32L << 20;

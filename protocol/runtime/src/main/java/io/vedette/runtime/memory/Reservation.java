@@ -139,9 +139,9 @@ public final class Reservation {
       limitTicks = NOT_AT_LIMIT;
       return MemoryGrant.GRANTED;
     }
-    // The JVM returns unused heap after a second or two. The holder asks again at each tick.
+    // The holder asks again at each tick.
     limitTicks = Math.max(0, limitTicks);
-    if (limitTicks >= MAX_STALLED_TICKS) {
+    if (limitTicks * TICK_MS >= MemoryBudgets.MAX_LIMIT_WAIT_MS) {
       ledger.onLimitTimedOut(growthBytes);
       return MemoryGrant.LIMIT_REACHED;
     }
