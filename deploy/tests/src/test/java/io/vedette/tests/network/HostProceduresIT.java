@@ -87,7 +87,9 @@ class HostProceduresIT {
   @AfterEach
   void noClientHasSeenAnError() throws InterruptedException {
     if (load != null && !load.isStopped()) {
-      assertThat(load.finish().errors()).isEmpty();
+      assertThat(load.finish().errors())
+          .as(() -> vedette("events").text() + hosts.logTails())
+          .isEmpty();
     }
   }
 

@@ -31,7 +31,8 @@ final class PeerState {
    */
   static final int CONNECT_TIMEOUT_MS = 1_000;
 
-  static final int HANDSHAKE_TIMEOUT_MS = 1_500;
+  /** A fixed timeout would never let a handshake with an overloaded peer finish. */
+  private static final Backoff HANDSHAKE_TIMEOUTS = new Backoff(1_500, 6_000);
 
   /** While messages are sent, a peer that has sent nothing for this long is pinged. */
   static final int PING_INTERVAL_MS = 1_000;
@@ -86,6 +87,7 @@ final class PeerState {
   private long phaseSinceMs;
   private long connectAtMs;
   private long failures;
+  private long handshakeTimeouts;
   private boolean isNeeded;
   private long lastSentMs;
   private long lastReceivedMs = NEVER;
@@ -139,7 +141,8 @@ final class PeerState {
     return switch (phase) {
       case DISCONNECTED -> isNeeded && nowMs >= connectAtMs ? Action.CONNECT : Action.NONE;
       case CONNECTING -> disconnectIf(nowMs - phaseSinceMs >= CONNECT_TIMEOUT_MS);
-      case HANDSHAKING -> disconnectIf(nowMs - phaseSinceMs >= HANDSHAKE_TIMEOUT_MS);
+      case HANDSHAKING ->
+          disconnectIf(nowMs - phaseSinceMs >= HANDSHAKE_TIMEOUTS.delayMs(handshakeTimeouts + 1));
       case OPEN ->
           pendingPingMs == NEVER
               ? pingIfDue(nowMs)
@@ -197,6 +200,7 @@ final class PeerState {
   void onOpen(long nowMs) {
     enter(Phase.OPEN, nowMs);
     failures = 0;
+    handshakeTimeouts = 0;
     lastPingMs = nowMs;
     hasSentSincePing = false;
     onPong();
@@ -214,6 +218,9 @@ final class PeerState {
    *     delayed
    */
   void onClosed(boolean closedByPeer, long nowMs) {
+    if (phase == Phase.HANDSHAKING && !closedByPeer) {
+      handshakeTimeouts++;
+    }
     pendingPingMs = NEVER;
     isNeeded = false;
     connectAtMs = closedByPeer ? nowMs + BACKOFF.delayMs(++failures) : nowMs;

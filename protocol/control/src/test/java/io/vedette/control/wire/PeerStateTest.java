@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vedette.control.wire.PeerState.Action;
 import io.vedette.control.wire.PeerState.Phase;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class PeerStateTest {
@@ -73,6 +74,25 @@ class PeerStateTest {
     state.onClosed(false, nowMs);
     state.onSend(nowMs);
     assertThat(within(100)).isEqualTo(Action.CONNECT);
+  }
+
+  /** Lets a handshake time out, and returns how long that took. */
+  private long timeOutHandshake() {
+    state.onConnecting(nowMs);
+    state.onConnected(nowMs);
+    long startMs = nowMs;
+    assertThat(within(60_000)).isEqualTo(Action.DISCONNECT);
+    state.onClosed(false, nowMs);
+    return nowMs - startMs;
+  }
+
+  @Test
+  void aPeerWhoseHandshakesAreAllSlowGetsMoreTime() {
+    assertThat(LongStream.range(0, 4).map(_ -> timeOutHandshake()))
+        .containsExactly(1_500L, 3_000L, 6_000L, 6_000L);
+    open();
+    state.onClosed(false, nowMs);
+    assertThat(timeOutHandshake()).isEqualTo(1_500);
   }
 
   @Test

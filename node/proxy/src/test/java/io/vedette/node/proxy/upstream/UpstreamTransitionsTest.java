@@ -89,6 +89,24 @@ class UpstreamTransitionsTest {
   }
 
   @Test
+  void aMasterWhoseHandshakesAreAllSlowIsReached() {
+    ProxyHarness patient = ProxyHarness.withParkTimeout(10_000);
+    patient.topology(topology(1, 1, 1));
+    patient.client().send("GET a");
+    patient.advance(3 * ShardConnection.CONNECT_TIMEOUT_MS + 500);
+    FakeLink third = patient.link(0);
+    patient.advance(3 * ShardConnection.CONNECT_TIMEOUT_MS);
+    assertThat(patient.links).hasSize(3);
+    third.accept();
+    assertThat(third.received()).isEqualTo("GET a");
+
+    third.lose();
+    FakeLink fourth = patient.link(0);
+    patient.advance(ShardConnection.CONNECT_TIMEOUT_MS + 10);
+    assertThat(fourth.closed).as("a success restores the short timeout").isTrue();
+  }
+
+  @Test
   void aFailedFirstHandshakeDoesNotLoseWritesOfOtherConnections() {
     send("SET a 1").reply("+OK");
     proxy.client().send("HELLO 3", "GET a");

@@ -8,11 +8,17 @@ public final class ReconnectBackoff {
   public static final long REFUSED_RETRY_MS = 20;
 
   private static final Backoff TO_MASTER = new Backoff(5, LAST_RETRY_MS);
+
+  /** A fixed timeout would never let a handshake with an overloaded copy finish. */
+  private static final Backoff TIMEOUTS =
+      new Backoff(ShardConnection.CONNECT_TIMEOUT_MS, 4 * ShardConnection.CONNECT_TIMEOUT_MS);
+
   private static final int WAITED_DIVISOR = 8;
   private static final long NEVER = Long.MIN_VALUE;
 
   private final Backoff delays;
   private long failures;
+  private long timeouts;
   private long refusedSinceMs = NEVER;
   private long notBeforeMs = NEVER;
   private boolean hasSucceeded;
@@ -34,6 +40,16 @@ public final class ReconnectBackoff {
   public void failed(long nowMs) {
     hasSucceeded = false;
     notBeforeMs = nowMs + delays.delayMs(++failures);
+  }
+
+  /** Records a handshake that was not answered in time. */
+  void timedOut() {
+    timeouts++;
+  }
+
+  /** Returns the least time that the current handshake gets for its answer. */
+  long minTimeoutMs() {
+    return TIMEOUTS.delayMs(timeouts + 1);
   }
 
   /** Records the loss of a socket. Only one that has done useful work is replaced at once. */
@@ -64,11 +80,12 @@ public final class ReconnectBackoff {
     return waitedMs;
   }
 
-  /** Resets the delay. */
+  /** Resets the delay and the timeout. */
   public void succeeded() {
     hasSucceeded = true;
     refusedSinceMs = NEVER;
     failures = 0;
+    timeouts = 0;
   }
 
   public void atOnce() {

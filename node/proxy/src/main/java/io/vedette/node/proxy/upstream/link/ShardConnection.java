@@ -7,7 +7,7 @@ package io.vedette.node.proxy.upstream.link;
  */
 public abstract class ShardConnection<C extends LinkContext, S extends KnownMaster>
     implements SocketOwner {
-  /** Timeout for connecting and completing the handshake. */
+  /** The timeout for connecting, and at first also for completing the handshake. */
   public static final long CONNECT_TIMEOUT_MS = 1000;
 
   /** How long the old master has to answer the commands in flight after a failover. */
@@ -130,7 +130,9 @@ public abstract class ShardConnection<C extends LinkContext, S extends KnownMast
 
   /** Closes a socket whose handshake is overdue. */
   protected final void checkHandshakeTimeout() {
-    if (state.isHandshaking() && msInState() > handshakeTimeoutMs()) {
+    if (state.isHandshaking()
+        && msInState() > Math.max(handshakeTimeoutMs(), backoff.minTimeoutMs())) {
+      backoff.timedOut();
       failHandshake();
     }
   }
