@@ -21,6 +21,9 @@ public final class HeapGovernor {
    */
   static final long LIMIT_MARGIN_BYTES = 16L << 20;
 
+  /** A busy heap grows by about this much between a stall and the end of the next collection. */
+  private static final long OVERSHOOT_BYTES = 40L << 20;
+
   /**
    * The memory that a process may have beside its heap and its values. The manual allows 200 MB,
    * which also cover mapped files and the writes in progress.
@@ -153,19 +156,25 @@ public final class HeapGovernor {
             valueBytes + (isOverdue ? Math.max(unusedBytes, STEP_BYTES) : unusedBytes),
             valueBytes,
             last.maxValueBytes);
-    boolean isOverBudget =
-        usage.canShrink() && (usage.objectBytes() > maxObjectBytes || valueBytes > maxValueBytes);
+    boolean hasExcessGarbage = usage.canShrink() && usage.objectBytes() > maxObjectBytes;
+    boolean isOverBudget = hasExcessGarbage || usage.canShrink() && valueBytes > maxValueBytes;
     long overBudgetSinceMs = sinceMs(isOverBudget, last.overBudgetSinceMs, nowMs);
-    boolean isNearLimit = freeBytes < LIMIT_MARGIN_BYTES;
+    // Objects can use the free heap, which the JVM does not return while replicas keep writing.
+    // Values cannot, so a process that has some needs its margin beside the heap.
+    long freeForObjectsBytes = freeBytes + usage.heapBytes() - usage.objectBytes();
+    boolean isNearLimit =
+        freeForObjectsBytes < LIMIT_MARGIN_BYTES
+            || freeBytes < Math.min(LIMIT_MARGIN_BYTES, usage.offHeapBytes());
     long nearLimitSinceMs = sinceMs(isNearLimit, last.nearLimitSinceMs, nowMs);
 
     Writes writes = isNearLimit || isOverBudget ? Writes.WAIT : Writes.PROCEED;
     if (isNearLimit && nowMs - nearLimitSinceMs >= MemoryBudgets.MAX_LIMIT_WAIT_MS) {
       writes = Writes.FAIL;
     }
-    // Live memory near the limit must not slow down the commands that would free it.
+    // A stall ends with a collection, but a heap that has grown takes seconds to shrink. Live
+    // memory near the limit must not slow down the commands that would free it.
     boolean mustStall =
-        freeBytes + usage.heapBytes() - usage.objectBytes() < LIMIT_MARGIN_BYTES
+        freeForObjectsBytes < LIMIT_MARGIN_BYTES + (hasExcessGarbage ? OVERSHOOT_BYTES : 0)
             && usage.objectBytes() > sample.history.oldGenerationBytes() + LIMIT_MARGIN_BYTES;
     Urgency collection = Urgency.NONE;
     if (isOverBudget && nowMs - overBudgetSinceMs >= YOUNG_COLLECTION_MS

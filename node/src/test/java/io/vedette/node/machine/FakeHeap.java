@@ -19,8 +19,8 @@ public final class FakeHeap implements ManagedHeap {
     memory.onCollection(new Collection(true, bytes, 0, 0, 1));
   }
 
-  public FakeHeap willMeasure(long heapMib, long objectsMib, long otherMib) {
-    prepared.add(new Usage(heapMib * MIB, objectsMib * MIB, 0, 0, otherMib * MIB, 0, 0, true));
+  public FakeHeap willMeasure(long heapMib, long objectsMib, long offHeapMib) {
+    prepared.add(new Usage(heapMib * MIB, objectsMib * MIB, offHeapMib * MIB, 0, 0, 0, 0, true));
     return this;
   }
 

@@ -178,6 +178,31 @@ class HeapGovernorTest {
 
   @ParameterizedTest
   @CsvSource({
+    "objects can use the free heap, 396, 380, 0, false",
+    "but not the last of it, 396, 381, 0, true",
+    "the margin for mapped files stays, 397, 30, 0, true",
+    "a few values need little room, 386, 30, 5, false",
+    "until they grow, 386, 30, 6, true"
+  })
+  void aFreeHeapLetsWritesContinueNearTheLimit(
+      String rule, long heap, long objects, long offHeap, boolean isNearLimit) {
+    limit = 512;
+    assertThat(decide(heap, objects, offHeap).isNearLimit()).as(rule).isEqualTo(isNearLimit);
+  }
+
+  @Test
+  void garbageBeyondTheBudgetStallsBeforeItBringsTheProcessNearItsLimit() {
+    limit = 640;
+    writesAt(0, 100);
+    assertThat(decide(468, 468, 0).mustStall()).isFalse();
+    assertThat(decide(469, 469, 0).mustStall()).isTrue();
+    assertThat(verdict.isNearLimit()).isFalse();
+    limit = 600;
+    assertThat(decide(448, 448, 0).mustStall()).as("within the budget").isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "the garbage would fill the room during a collection, 100, 120, 80, NOW",
     "a quick collection can start later, 100, 160, 30, NONE",
     "so can one for slowly growing garbage, 100, 2000, 80, NONE",
