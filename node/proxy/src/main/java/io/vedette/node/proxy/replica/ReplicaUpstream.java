@@ -73,7 +73,6 @@ final class ReplicaUpstream extends ShardConnection<UpstreamContext, ShardState>
     this.pool = pool;
     this.target = target;
     this.protocol = protocol;
-    this.lastProgressMs = core.nowMs();
     handshakeIfDue();
     pool.context().scheduleTick();
   }
@@ -166,6 +165,7 @@ final class ReplicaUpstream extends ShardConnection<UpstreamContext, ShardState>
 
   @Override
   protected void onConnected(boolean isNewSocket) {
+    onProgress();
     String epoch = Long.toString(target.epoch());
     write(
         CommandText.of(ProxyCommands.VEDETTE, ProxyCommands.READER, target.shard(), epoch),

@@ -237,6 +237,18 @@ class ReplicaReadsTest {
   }
 
   @Test
+  void aSlowHandshakeDoesNotCountAsSilence() {
+    connectToMaster();
+    report("replica 0 true majority");
+    client.send("GET k");
+    FakeLink slow = linkTo("c");
+    proxy.advance(900);
+    slow.accept();
+    proxy.advance(900);
+    assertThat(slow.closed).isFalse();
+  }
+
+  @Test
   void withoutAMasterASilentReplicaIsKeptLonger() {
     start();
     master.lose();
