@@ -17,7 +17,7 @@ public final class HeapGovernor {
 
   /**
    * The limit must leave this much for mapped files and the kernel's socket buffers, and the same
-   * again for the values that are arriving when writes stop.
+   * again, within or outside the heap, for the values that are arriving when writes stop.
    */
   static final long LIMIT_MARGIN_BYTES = 16L << 20;
 
@@ -61,12 +61,14 @@ public final class HeapGovernor {
   /**
    * @param limitBytes the memory limit of the process; 0 for none
    * @param countedBytes the memory that the shard copies count
+   * @param isGrowthAwaited whether a large command is waiting for the process to shrink
    */
   record Sample(
       long nowMs,
       long limitBytes,
       HeapCapacity budget,
       long countedBytes,
+      boolean isGrowthAwaited,
       ManagedHeap.Usage usage,
       GcHistory.Summary history) {}
 
@@ -159,19 +161,22 @@ public final class HeapGovernor {
     boolean hasExcessGarbage = usage.canShrink() && usage.objectBytes() > maxObjectBytes;
     boolean isOverBudget = hasExcessGarbage || usage.canShrink() && valueBytes > maxValueBytes;
     long overBudgetSinceMs = sinceMs(isOverBudget, last.overBudgetSinceMs, nowMs);
-    // Objects can use the free heap, which the JVM does not return while replicas keep writing.
-    // Values cannot, so a process that has some needs its margin beside the heap.
+    // Small objects can use the free heap, which the JVM does not return while replicas keep
+    // writing. Off-heap values and large commands need their margin outside the heap.
     long freeForObjectsBytes = freeBytes + usage.heapBytes() - usage.objectBytes();
+    long outsideMarginBytes =
+        sample.isGrowthAwaited
+            ? LIMIT_MARGIN_BYTES
+            : Math.min(LIMIT_MARGIN_BYTES, usage.offHeapBytes());
     boolean isNearLimit =
-        freeForObjectsBytes < LIMIT_MARGIN_BYTES
-            || freeBytes < Math.min(LIMIT_MARGIN_BYTES, usage.offHeapBytes());
+        freeForObjectsBytes < LIMIT_MARGIN_BYTES || freeBytes < outsideMarginBytes;
     long nearLimitSinceMs = sinceMs(isNearLimit, last.nearLimitSinceMs, nowMs);
 
     Writes writes = isNearLimit || isOverBudget ? Writes.WAIT : Writes.PROCEED;
     if (isNearLimit && nowMs - nearLimitSinceMs >= MemoryBudgets.MAX_LIMIT_WAIT_MS) {
       writes = Writes.FAIL;
     }
-    // A stall ends with a collection, but a heap that has grown takes seconds to shrink. Live
+    // Garbage beyond the budget stalls early, because a grown heap takes seconds to shrink. Live
     // memory near the limit must not slow down the commands that would free it.
     boolean mustStall =
         freeForObjectsBytes < LIMIT_MARGIN_BYTES + (hasExcessGarbage ? OVERSHOOT_BYTES : 0)

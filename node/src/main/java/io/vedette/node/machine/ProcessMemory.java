@@ -6,6 +6,7 @@ import io.vedette.runtime.MonotonicClock;
 import io.vedette.runtime.memory.HeapCapacity;
 import io.vedette.runtime.memory.MemoryBudgets;
 import io.vedette.runtime.memory.MemoryLedger;
+import io.vedette.runtime.memory.Reservation;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
@@ -27,6 +28,7 @@ public final class ProcessMemory {
   private volatile HeapCapacity budget = HeapCapacity.OF_THIS_PROCESS;
   private volatile Verdict verdict = Verdict.INITIAL;
   private volatile long sampledAtMs;
+  private volatile long growthAwaitedUntilMs = Long.MIN_VALUE;
 
   /**
    * @param limitBytes the memory limit of the process; 0 for none
@@ -125,7 +127,13 @@ public final class ProcessMemory {
     verdict =
         HeapGovernor.decide(
             new HeapGovernor.Sample(
-                nowMs, limitBytes, budget, history.countedBytes(), usage, history.summarize(nowMs)),
+                nowMs,
+                limitBytes,
+                budget,
+                history.countedBytes(),
+                nowMs < growthAwaitedUntilMs,
+                usage,
+                history.summarize(nowMs)),
             verdict);
     return verdict;
   }
@@ -155,6 +163,8 @@ public final class ProcessMemory {
             || bytes < HeapGovernor.STEP_BYTES && !verdict.isNearLimit()
             || bytes <= update(true).freeBytes();
     if (!fits) {
+      // A waiting command asks again at each tick.
+      growthAwaitedUntilMs = clockMs.getAsLong() + 2 * Reservation.TICK_MS;
       // Garbage may take the room, and a process whose clients wait collects none.
       heap.requestCollection();
     }

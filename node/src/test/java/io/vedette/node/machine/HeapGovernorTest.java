@@ -43,6 +43,7 @@ class HeapGovernorTest {
                 limit * MIB,
                 budget,
                 counted * MIB,
+                false,
                 new ManagedHeap.Usage(
                     heap * MIB,
                     objects * MIB,

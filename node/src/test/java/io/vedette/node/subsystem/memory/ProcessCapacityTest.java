@@ -185,6 +185,18 @@ class ProcessCapacityTest {
   }
 
   @Test
+  void smallWritesLetTheHeapShrinkWhileALargeCommandWaits() {
+    heap.willMeasure(234, 0, 0);
+    rig.tick();
+    assertThat(rig.memory.holdsWrites()).isFalse();
+    assertThat(process.checkGrowth(8 * MIB)).isFalse();
+    rig.tick();
+    assertThat(rig.memory.holdsWrites()).isTrue();
+    passMs(3 * Reservation.TICK_MS);
+    assertThat(rig.memory.holdsWrites()).as("its client has left").isFalse();
+  }
+
+  @Test
   void aLargeCommandWaitsForRoomForItsCopiesOnTheHeap() {
     share.ledger().setLimit(process::checkGrowth);
     share.ledger().setHeapRoom(() -> 100 * MIB);
