@@ -161,7 +161,7 @@ public final class HeapGovernor {
     boolean hasExcessGarbage = usage.canShrink() && usage.objectBytes() > maxObjectBytes;
     boolean isOverBudget = hasExcessGarbage || usage.canShrink() && valueBytes > maxValueBytes;
     long overBudgetSinceMs = sinceMs(isOverBudget, last.overBudgetSinceMs, nowMs);
-    // Small objects can use the free heap, which the JVM does not return while replicas keep
+    // Small objects can use the free heap, which the JVM may not return while replicas keep
     // writing. Off-heap values and large commands need their margin outside the heap.
     long freeForObjectsBytes = freeBytes + usage.heapBytes() - usage.objectBytes();
     long outsideMarginBytes =
