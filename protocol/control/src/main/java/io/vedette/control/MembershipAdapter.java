@@ -75,9 +75,10 @@ public final class MembershipAdapter {
   private final SentinelDirectory directory;
   private final StartPermits permits = new StartPermits();
   private final ScheduledExecutorService thread = MemberContext.current().newWorker("membership");
+  private final boolean isEmbedded = MemberContext.current().isEmbedded();
 
-  /** Akka remoting needs JVM flags and seconds of CPU time, and no failover depends on it. */
-  private final boolean mayStart = !MemberContext.current().isEmbedded() && !CpuQuota.isSmall();
+  /** The last result of {@link #checkMayStart}, for threads that must not read files. */
+  private volatile boolean mayStart;
 
   private volatile Consumer<MembershipEvent> subscriber = _ -> {};
   private volatile boolean isStarted;
@@ -96,6 +97,7 @@ public final class MembershipAdapter {
     this.wire = wire;
     this.self = self;
     this.directory = directory;
+    checkMayStart();
   }
 
   /**
@@ -135,8 +137,8 @@ public final class MembershipAdapter {
                         : PERMIT_DENIED));
     CoordinatedShutdown.get(process)
         .addTask(CoordinatedShutdown.PhaseClusterLeave(), "leave", membership::leave);
-    if (membership.mayStart) {
-      membership.startWhenIdle(new DeferredStart(CpuTimes.machineIdleMs(), MonotonicClock.nowMs()));
+    if (!membership.isEmbedded) {
+      membership.startWhenIdle();
     }
     return membership;
   }
@@ -186,11 +188,20 @@ public final class MembershipAdapter {
     return wire.tls().isPresent() ? "membership by TLS" : "membership";
   }
 
+  private void startWhenIdle() {
+    startWhenIdle(new DeferredStart(CpuTimes.machineIdleMs(), MonotonicClock.nowMs()));
+  }
+
   private void startWhenIdle(DeferredStart deferred) {
     schedule(
         ThreadLocalRandom.current().nextInt(MIN_START_POLL_MS, MAX_START_POLL_MS),
         () -> {
           if (isStarted) {
+            return;
+          }
+          if (!checkMayStart()) {
+            // Processes whose quotas are raised together must not all be overdue.
+            startWhenIdle();
             return;
           }
           switch (deferred.poll(CpuTimes.machineIdleMs(), MonotonicClock.nowMs())) {
@@ -224,8 +235,14 @@ public final class MembershipAdapter {
     return permits.tryAcquire(MonotonicClock.nowMs()) ? "" : PERMIT_DENIED;
   }
 
+  /** Akka remoting needs JVM flags and seconds of CPU time, and no failover depends on it. */
+  private boolean checkMayStart() {
+    mayStart = !isEmbedded && !CpuQuota.isSmall();
+    return mayStart;
+  }
+
   private void start() {
-    if (!isStarted && mayStart) {
+    if (!isStarted && checkMayStart()) {
       isStarted = true;
       check();
     }
@@ -246,6 +263,10 @@ public final class MembershipAdapter {
       }
       if (system.filter(MemberSystemAdapter::isTerminated).isPresent()) {
         stopToRejoin();
+      }
+      if (system.isEmpty() && !checkMayStart()) {
+        schedule(CHECK_INTERVAL_MS, this::check);
+        return;
       }
       if (system.isEmpty() || !sentinels.equals(directory.voters())) {
         sentinels = directory.voters();

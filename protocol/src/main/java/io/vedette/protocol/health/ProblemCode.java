@@ -64,8 +64,7 @@ public enum ProblemCode {
   REPLICA_MISSING(Severity.WARNING, "start or add nodes; if they run, read the replica's log"),
   SENTINEL_JOINING(Severity.WARNING, "open the control ports"),
   SENTINEL_TILT(Severity.WARNING, "check the load and the clock of the host"),
-  SENTINEL_CPU_LIMIT(
-      Severity.WARNING, "raise the sentinel's CPU limit to 250m or more, and restart it"),
+  SENTINEL_CPU_LIMIT(Severity.WARNING, "raise the sentinel's CPU limit to 250m or more"),
   MISPLACED_KEYS(
       Severity.WARNING,
       "run 'vedette reshard' again to list the keys, and move them to their shards"),

@@ -13,14 +13,11 @@ public final class CpuQuota {
   /** Below this quota, optional work would take the CPU time that heartbeats need. */
   public static final double MIN_CPUS = 0.1;
 
-  private static final double OF_PROCESS =
-      read(Path.of("/proc/self/cgroup"), Path.of("/sys/fs/cgroup"));
-
   private CpuQuota() {}
 
-  /** Returns the quota in CPUs that the process started with, or {@link #NONE}. */
+  /** Returns the quota in CPUs, or {@link #NONE}. Reads files, because a quota can change. */
   public static double ofProcess() {
-    return OF_PROCESS;
+    return read(Path.of("/proc/self/cgroup"), Path.of("/sys/fs/cgroup"));
   }
 
   public static boolean isSmall() {
