@@ -63,8 +63,11 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   private static final int ENDLESS_TENACITY = 100;
 
-  /** The time limit of eviction before a write that could otherwise exhaust the heap. */
-  private static final long URGENT_BUDGET_NS = 20_000 * MICROS_NS;
+  /**
+   * The time limit of eviction that must keep up with the writes, or they would be refused. One
+   * large value can displace a hundred thousand small keys.
+   */
+  private static final long URGENT_BUDGET_NS = 500_000 * MICROS_NS;
 
   /** The pause after a search for expired data that found little. */
   private static final long RECLAIM_PAUSE_NS = 10 * BackgroundScheduler.SLICE_NS;
@@ -322,9 +325,11 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
       job.request();
       return;
     }
-    long budgetNs = isNearHeapLimit() ? Math.max(URGENT_BUDGET_NS, budgetNs()) : budgetNs();
+    if (isNearHeapLimit()) {
+      eviction.run(account::dataBytes, heapThresholdBytes, clock::monotonicNs, URGENT_BUDGET_NS);
+    }
     Eviction.Outcome outcome =
-        eviction.run(this::countedBytes, limitBytes, clock::monotonicNs, budgetNs);
+        eviction.run(this::countedBytes, limitBytes, clock::monotonicNs, budgetNs());
     isDeferred = outcome == Eviction.Outcome.DEFERRED;
     hasNothingToEvict = outcome == Eviction.Outcome.FULL;
     // A copy that is below its share counts as full only if the whole process is.

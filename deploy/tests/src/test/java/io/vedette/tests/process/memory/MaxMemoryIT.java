@@ -15,6 +15,8 @@ import io.vedette.tests.process.TestDirectory;
 import io.vedette.tests.process.TestServer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -55,6 +57,26 @@ class MaxMemoryIT {
       client.require("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
       client.require("SET", "k", "v");
       awaitShrunk(server.address());
+    }
+  }
+
+  /** Each large value displaces about 50,000 keys, far more than the eviction tenacity allows. */
+  @Test
+  void aCacheOfSmallKeysRefusesNoLargeValue() throws IOException {
+    try (TestServer server = TestServer.start("displaced", "--maxmemory", "64mb", "--save", "");
+        RespClient client = server.connect()) {
+      client.require("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+      for (int batch = 0; batch < 150; batch++) {
+        List<String> command = new ArrayList<>(List.of("MSET"));
+        for (int i = 0; i < 10_000; i++) {
+          command.addAll(List.of(batch + ":" + i, "value"));
+        }
+        client.require(command.toArray(String[]::new));
+      }
+      String large = VALUE.repeat(3);
+      for (int i = 0; i < 60; i++) {
+        assertThat(client.call("SET", "large:" + i, large).text()).isEqualTo("OK");
+      }
     }
   }
 
