@@ -112,4 +112,13 @@ public final class RealTools {
         .filter(Files::isExecutable)
         .findFirst();
   }
+
+  /** Requires the tools and the permission for mount, network and process namespaces. */
+  public static void requireNamespaces() {
+    require("unshare", "util-linux");
+    require("ip", "iproute2");
+    skipUnless(
+        run(List.of("unshare", "--mount-proc", "--net", "-pf", "true")).status() == 0,
+        "namespaces need root");
+  }
 }

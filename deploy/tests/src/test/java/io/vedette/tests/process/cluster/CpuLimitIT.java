@@ -49,11 +49,7 @@ class CpuLimitIT {
 
   @Test
   void theStatusAndTheMembershipFollowALimitThatChanges() throws IOException {
-    RealTools.require("unshare", "util-linux");
-    RealTools.require("ip", "iproute2");
-    RealTools.skipUnless(
-        RealTools.run(List.of("unshare", "--mount-proc", "--net", "-pf", "true")).status() == 0,
-        "namespaces need root");
+    RealTools.requireNamespaces();
     ExternalProgram.Output output =
         ExternalProgram.run(
             List.of(

@@ -38,12 +38,8 @@ class MacStandInIT {
 
   @Test
   void theFirstCommandsWorkWithoutLinuxOnlyFilesAndPrograms() throws IOException {
-    RealTools.require("unshare", "util-linux");
-    RealTools.require("ip", "iproute2");
+    RealTools.requireNamespaces();
     RealTools.require("ps", "procps");
-    RealTools.skipUnless(
-        RealTools.run(List.of("unshare", "--mount-proc", "--net", "-pf", "true")).status() == 0,
-        "namespaces need root");
     Path directory = TestDirectory.of("mac-stand-in");
     ExternalProgram.Output output =
         ExternalProgram.run(
