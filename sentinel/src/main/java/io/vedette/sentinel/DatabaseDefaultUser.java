@@ -7,7 +7,6 @@ import io.vedette.control.state.LwwStore;
 import io.vedette.control.wire.ControlTransport;
 import io.vedette.protocol.topology.Endpoint;
 import io.vedette.protocol.topology.SettingOverrides;
-import io.vedette.runtime.process.BackgroundThreads;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -100,7 +100,7 @@ final class DatabaseDefaultUser {
             }
           } else if (control.openPeers().contains(peer)) {
             // The reply is lost if the peer has not connected to this process yet.
-            BackgroundThreads.delayed(RETRY_MS).execute(() -> ask(control, peer));
+            control.thread().schedule(() -> ask(control, peer), RETRY_MS, TimeUnit.MILLISECONDS);
           }
         });
   }

@@ -1,21 +1,31 @@
 package io.vedette.sentinel;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.vedette.auth.acl.User;
 import io.vedette.auth.acl.Users;
 import io.vedette.control.ConfiguredDefaultUser;
 import io.vedette.control.state.LwwStore;
+import io.vedette.control.wire.ControlDirectives.Openness;
+import io.vedette.control.wire.ControlTransport;
+import io.vedette.control.wire.PeerAuthentication;
 import io.vedette.protocol.topology.Endpoint;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class DatabaseDefaultUserTest {
   private static final Endpoint A = new Endpoint("a", 1);
   private static final Endpoint B = new Endpoint("b", 1);
   private static final Set<Endpoint> BOTH = Set.of(A, B);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final LwwStore store =
       new LwwStore() {
@@ -97,6 +107,44 @@ class DatabaseDefaultUserTest {
     user.onUsersChanged(Map.of(User.DEFAULT, rules("new")));
     user.onReport(A, proxy("old"), BOTH);
     assertPassword("new");
+  }
+
+  /** In an embedded cluster, a retry that outlives its sentinel throws in the application's JVM. */
+  @Test
+  void aFailedQueryIsRepeatedUntilTheTransportCloses() throws Exception {
+    AtomicInteger queries = new AtomicInteger();
+    CompletableFuture<String> reply = new CompletableFuture<>();
+    try (ControlTransport node = openTransport()) {
+      node.queries()
+          .answer(
+              ConfiguredDefaultUser.SUBJECT,
+              _ -> {
+                queries.incrementAndGet();
+                return reply;
+              });
+      try (ControlTransport sentinel = openTransport()) {
+        start("").follow(sentinel, List.of(), _ -> {});
+        sentinel.queries().ask(node.control(), "connect", "");
+        await().atMost(TIMEOUT).until(() -> sentinel.openPeers().contains(node.control()));
+        reply.completeExceptionally(new IllegalStateException("not ready"));
+        await().atMost(TIMEOUT).until(() -> queries.get() >= 3);
+      }
+      await("no uncaught exception in any thread")
+          .atMost(TIMEOUT)
+          .catchUncaughtExceptions()
+          .during(Duration.ofSeconds(1))
+          .until(() -> true);
+    }
+  }
+
+  private static ControlTransport openTransport() throws Exception {
+    List<String> bind = List.of("127.0.0.1");
+    PeerAuthentication noSecret = PeerAuthentication.of("", Openness.UNLESS_SECRET, "db", bind);
+    Endpoint address;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      address = new Endpoint(bind.getFirst(), free.getLocalPort());
+    }
+    return ControlTransport.open(address, bind, 1, noSecret);
   }
 
   private DatabaseDefaultUser start(String authPass) {
