@@ -95,6 +95,9 @@ public final class ShardRig {
   /** The time that seems to pass between two timed calls of a script. */
   public long scriptCallMs;
 
+  /** The time that seems to pass between two reads of the monotonic clock. */
+  public long clockStepNs;
+
   /** Refuses other shards' keys. */
   public SlotGuard slots = SlotGuard.NONE;
 
@@ -597,6 +600,8 @@ public final class ShardRig {
   }
 
   private final class RigClock implements ShardClock {
+    private long passedNs;
+
     @Override
     public long wallMs() {
       return nowMs;
@@ -604,7 +609,8 @@ public final class ShardRig {
 
     @Override
     public long monotonicNs() {
-      return nowMs * 1_000_000;
+      passedNs += clockStepNs;
+      return nowMs * 1_000_000 + passedNs;
     }
   }
 }

@@ -8,6 +8,11 @@ public interface EvictionHook {
   /** Evicts keys before a read-only command. */
   void evictBeforeRead();
 
+  /**
+   * Continues after {@link #evictIfNeeded} if the command needs memory and the heap is nearly full.
+   */
+  void evictBeforeWrite();
+
   /** Checks that there is memory for a command of this size; if not, the copy counts as full. */
   void ensureHeapFor(int commandBytes);
 

@@ -154,6 +154,9 @@ final class CommandLoop {
       evictor.evictBeforeRead();
     } else {
       evictor.evictIfNeeded();
+      if (spec.has(CommandFlag.DENYOOM) || spec.runsScript()) {
+        evictor.evictBeforeWrite();
+      }
       evictor.ensureHeapFor(batch.commandBytes(command));
     }
     // The client learns of evicted keys before it gets a reply that depends on their absence.

@@ -63,11 +63,11 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
 
   private static final int ENDLESS_TENACITY = 100;
 
-  /**
-   * The time limit of eviction that must keep up with the writes, or they would be refused. One
-   * large value can displace a hundred thousand small keys.
-   */
-  private static final long URGENT_BUDGET_NS = 500_000 * MICROS_NS;
+  /** The time limit of eviction before a command while the heap is nearly full. */
+  private static final long URGENT_BUDGET_NS = 20_000 * MICROS_NS;
+
+  /** The further time limit before a command that needs memory. */
+  private static final long WRITE_BUDGET_NS = 500_000 * MICROS_NS;
 
   /** The pause after a search for expired data that found little. */
   private static final long RECLAIM_PAUSE_NS = 10 * BackgroundScheduler.SLICE_NS;
@@ -173,6 +173,38 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     if (!hasNothingToEvict && !isDeferred) {
       evictIfNeeded();
     }
+  }
+
+  /**
+   * Restores the free heap that large commands and cross-shard transactions need, within a time
+   * limit. The overflow has no such limit, because one value can displace a million small keys.
+   */
+  @Override
+  public void evictBeforeWrite() {
+    if (isNearHeapLimit() && mayEvictForWrite()) {
+      eviction.run(account::dataBytes, heapThresholdBytes, clock::monotonicNs, WRITE_BUDGET_NS);
+      updateShare();
+    } else if (refusesWrites && evicts()) {
+      // Another copy may have evicted the overflow.
+      updateShare();
+    }
+    while (refusesWrites && hasEvictableOverflow() && mayEvictForWrite()) {
+      long targetBytes = Math.max(heapThresholdBytes, account.dataBytes() - share.overflowBytes());
+      Eviction.Outcome outcome =
+          eviction.run(account::dataBytes, targetBytes, clock::monotonicNs, Long.MAX_VALUE);
+      updateShare();
+      if (outcome != Eviction.Outcome.ROOM) {
+        return;
+      }
+    }
+  }
+
+  private boolean mayEvictForWrite() {
+    return !hasNothingToEvict && !stream.isReplica() && keyspace.expiryPolicy().mayDelete();
+  }
+
+  private boolean hasEvictableOverflow() {
+    return share.overflowBytes() > 0 && isNearHeapLimit() && !hasNothingToEvict && !isDeferred;
   }
 
   /** Running out of heap in the middle of a write would stop the process. */
@@ -289,7 +321,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
     }
     boolean evictsToFit =
         evicts() && !hasNothingToEvict && lagBytes <= MemoryShare.REPLICA_LAG_BYTES;
-    boolean isOverCapacity = evictsToFit ? share.isOverCapacityByCount() : share.isOverCapacity();
+    boolean isOverCapacity = evictsToFit ? share.overflowBytes() > 0 : share.isOverCapacity();
     // Garbage often brings a process near its limit, so a master first waits. A replica does not.
     HeapGovernor.Verdict verdict = share.process().verdict();
     boolean isAtLimit =
@@ -299,7 +331,7 @@ public final class MaxMemoryEnforcer implements EvictionHook, SnapshotMemory {
         (isOverCapacity || isAtLimit) && (!backpressure.isHolding() || share.hasLargeClientState());
     if (backpressure.hasTimedOut()) {
       logRefusal("writes that wait for a replica or the disk fill the heap");
-    } else if (refusesWrites && !stream.isReplica()) {
+    } else if (refusesWrites && !stream.isReplica() && !hasEvictableOverflow()) {
       logRefusal(isAtLimit ? "the process is near its memory limit" : "the heap is full");
     }
   }

@@ -170,11 +170,12 @@ public final class MemoryShare {
   }
 
   /**
-   * Like {@link #isOverCapacity}, but does not reduce the capacity by internal overhead and
-   * uncounted memory.
+   * Returns by how much the process exceeds its capacity; negative if it is within it. Unlike
+   * {@link #isOverCapacity}, this does not reduce the capacity by internal overhead and uncounted
+   * memory.
    */
-  boolean isOverCapacityByCount() {
-    return liveBytes() > budget.liveBytes();
+  long overflowBytes() {
+    return liveBytes() - budget.liveBytes();
   }
 
   /**

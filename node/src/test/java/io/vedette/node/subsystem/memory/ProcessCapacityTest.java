@@ -83,6 +83,78 @@ class ProcessCapacityTest {
     assertThat(rig.keyspace.memoryBytes()).isBetween(MIB / 2, 3 * MIB);
   }
 
+  /** Overfills a cache with one write. From then on, eviction exceeds each time limit at once. */
+  private void overfillCache() throws InvalidValueException {
+    rig.config.change(List.of("maxmemory-policy", "volatile-lru"), false);
+    for (int i = 0; i < 600; i++) {
+      client.send("SET k" + i + " " + VALUE + " EX 1000");
+    }
+    rig.clockStepNs = 1_000_000_000;
+    assertThat(client.send("SETRANGE large " + 17 * MIB + " v")).startsWith(":");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SET k v",
+        "MULTI\r\nSET k v\r\nEXEC",
+        "EVAL \"return redis.call('set','k','v')\" 0"
+      })
+  void aWriteAfterALargeValueWaitsForEviction(String write) throws InvalidValueException {
+    overfillCache();
+    assertThat(client.send(write)).endsWith("+OK");
+    assertThat(rig.keyspace.memoryBytes())
+        .as("only the overflow is evicted")
+        .isGreaterThan(19 * MIB);
+  }
+
+  @Test
+  void anExecAfterALargeValueWaitsForEviction() throws InvalidValueException {
+    ShardRig.Connection other = rig.connect();
+    other.send("MULTI\r\nSET k v");
+    overfillCache();
+    assertThat(other.send("EXEC")).isEqualTo("*1 +OK");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"GET k", "PING", "DEL k"})
+  void aCommandThatNeedsNoMemoryDoesNotWaitForAllEviction(String command)
+      throws InvalidValueException {
+    overfillCache();
+    long keys = rig.keyspace.size();
+    client.send(command);
+    assertThat(keys - rig.keyspace.size()).isLessThan(100);
+  }
+
+  @Test
+  void aWriteEvictsLongerThanOtherCommandsToRestoreTheFreeHeap() throws InvalidValueException {
+    overfillCache();
+    rig.clockStepNs = 10_000_000;
+    client.send("PING");
+    assertThat(rig.keyspace.size()).isGreaterThan(100);
+    assertThat(client.send("SET k v")).isEqualTo("+OK");
+    assertThat(rig.keyspace.size()).as("the keys without an expiry").isEqualTo(2);
+  }
+
+  @Test
+  void aWriteIsAcceptedAsSoonAsAnotherCopyHasEvictedTheOverflow() throws InvalidValueException {
+    rig.config.change(List.of("maxmemory-policy", "allkeys-lru"), false);
+    share.add(MemoryKind.INTERNAL, 2 * MIB);
+    share.add(MemoryKind.DATA, 21 * MIB);
+    rig.tick();
+    assertThat(client.send("SET k v")).startsWith("-OOM");
+    share.add(MemoryKind.DATA, -2 * MIB);
+    assertThat(client.send("SET k v")).isEqualTo("+OK");
+  }
+
+  @Test
+  void aWriteIsRefusedIfEvictionCannotEndTheOverflow() throws InvalidValueException {
+    overfillCache();
+    assertThat(client.send("SETRANGE larger " + 4 * MIB + " v")).startsWith(":");
+    assertThat(client.send("SET k v")).startsWith("-OOM");
+    assertThat(rig.keyspace.size()).isEqualTo(2);
+  }
+
   @Test
   void writesWaitNearTheMemoryLimitBeforeTheyAreRefused() {
     heap.willMeasure(250, 0, 0);

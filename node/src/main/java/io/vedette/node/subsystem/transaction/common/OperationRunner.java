@@ -28,6 +28,7 @@ public final class OperationRunner {
   /** Evicts keys if necessary; returns whether there is still no room for so many new bytes. */
   public boolean evictAndCheckFull(long bytes) {
     context.memory.evictIfNeeded();
+    context.memory.evictBeforeWrite();
     context.memory.ensureHeapFor((int) Math.min(bytes, Integer.MAX_VALUE));
     return context.copy.state().lacksMemory();
   }
