@@ -30,12 +30,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs the image, the Compose file and the Debian package's services with podman. The tests are
  * skipped without root, and on a machine that refuses to run containers.
  */
 @Tag("release")
+@Isolated("its hosts need both CPUs of a small machine")
 class ContainersIT {
   private static final String IMAGE = "localhost/vedette";
   private static final String PASSWORD = "container-password";

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs the Helm chart and the plain manifests on three kubelets while a client writes. After each
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("release")
 @Timeout(40 * 60)
+@Isolated("its kubelets and pods need both CPUs of a small machine")
 class KubernetesIT {
   private static final String SENTINEL = "vedette-sentinels-0";
   private static final String CONFIG = "--config /etc/vedette/sentinel.conf";
